@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class FailoverTest {
     @RegisterExtension
     static final TestRing RING =
-            TestRing.ofDatacenter("dc1", 3).datacenter("dc2", 3).racks(3).vnodes(16).schema("shop.cql");
+            TestRing.ofDatacenter("dc1", 3).datacenter("dc2", 3).racks(3).numTokens(16).schema("shop.cql");
 
     @Test
     void readsFailOverToTheOtherDatacenter() {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 class OrdersTest {
     @RegisterExtension
-    static final TestRing RING = TestRing.ofNodes(3).replicating(3).schema("orders.cql");
+    static final TestRing RING = TestRing.ofNodes(3).replicationFactor(3).schema("orders.cql");
 
     @Test
     void ordersSurviveAStoppedNode(CqlSession session) {

@@ -27,7 +27,7 @@ final class Retirement {
             if (!view.down().isEmpty()) {
                 return completedStage(new Operation.Refused(view.down() + " must be up first"));
             }
-            var decommission = new Decommission(name, false);
+            var decommission = Decommission.of(name.value());
             return ask(host, replyTo -> new RingHost.Operate(decommission, replyTo), ofHours(1), timer);
         });
     }

@@ -83,7 +83,7 @@ public final class StreamWatcher {
     }
 
     private static CompletionStage<Done> write(Ring ring) {
-        var orders = ring.table("shop.orders", Codec.utf8(), Codec.utf8()).withLevel(ConsistencyLevel.ALL);
+        var orders = ring.table("shop.orders", Codec.utf8(), Codec.utf8()).withConsistency(ConsistencyLevel.ALL);
         var writes = IntStream.range(0, 100)
                 .mapToObj(i -> orders.put("order " + i, "tea").toCompletableFuture())
                 .toArray(CompletableFuture<?>[]::new);
@@ -91,12 +91,12 @@ public final class StreamWatcher {
     }
 
     private Behavior<Command> bootstrap() {
-        host.tell(new RingHost.AddNode(NEW, settings.location(), List.of(), replyTo));
+        host.tell(new RingHost.BootstrapNode(NEW, settings.location(), List.of(), replyTo));
         return printing(Behaviors.setup(unused -> stream()));
     }
 
     private Behavior<Command> stream() {
-        var request = new StreamRanges(OLD, NEW, "shop", List.of("orders"), List.of());
+        var request = StreamRanges.of(OLD.value(), NEW.value(), "shop").withTables("orders");
         host.tell(new RingHost.Operate(request, replyTo));
         return printing(Behaviors.setup(unused -> stop("Done")));
     }

@@ -30,7 +30,7 @@ class RetirementTest {
         var refused = simulation.await(Retirement.retire(host.ref(), last, system.scheduler()), ofMinutes(1));
         assertThat(refused.reason()).isEqualTo("[shop-1] must be up first");
 
-        simulation.await(host.node("shop-1").restart().result(), ofMinutes(2));
+        simulation.await(host.node("shop-1").start().result(), ofMinutes(2));
         simulation.runFor(ofMinutes(1));
         var retired = simulation.await(Retirement.retire(host.ref(), last, system.scheduler()), ofMinutes(10));
         assertThat(retired).isInstanceOf(Operation.Completed.class);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class GrowingRingTest {
     @RegisterExtension
     static final RingScenario RING =
-            RingScenario.ofNodes(5).replicating(3).profile("4.1").rows(2_000).seeds(50);
+            RingScenario.ofNodes(5).replicationFactor(3).profile("4.1").rows(2_000).seeds(50);
 
     @RingTest // once for each seed
     void aNodeJoinsThroughAPartitionAndAnotherLeaves(SimulatedRing ring) {
@@ -24,7 +24,7 @@ class GrowingRingTest {
 
         var joining = ring.add("n6").bootstrap();
         joining.awaitPercent(30);
-        ring.partition("n2", "n6").during(ofSeconds(10));
+        ring.partition("n2", "n6").lasting(ofSeconds(10));
         joining.await(); // fails unless it completes
 
         ring.node("n1").decommission().await(ofHours(1)); // virtual hours

@@ -9,7 +9,7 @@ class StandaloneRingTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
     void aNodeJoinsWithItsData(long seed) {
-        try (var ring = SimulatedRing.of(5).replicating(3).seed(seed).start()) {
+        try (var ring = SimulatedRing.ofNodes(5).replicationFactor(3).seed(seed).start()) {
             ring.add("n6").bootstrap().await();
             ring.settle();
             ring.expect(Invariant.viewsAgree(), Invariant.replicasHoldTheirRanges());

@@ -13,15 +13,15 @@ class TwoDatacentersTest {
     static final RingScenario RING = RingScenario.ofNodes(4)
             .datacenter("dc2", 4)
             .racks(2)
-            .tokens(4)
-            .replicating(2)
-            .data("2GiB")
+            .numTokens(4)
+            .replicationFactor(2)
+            .dataPerNode("2GiB")
             .set("model.network.inter_dc_latency", "40ms")
             .seeds(2);
 
     @RingTest
     void aBootstrapResumesAfterACrash(SimulatedRing ring) {
-        ring.inject("slow-disk", "node: n5, factor: 10").during(ofMinutes(1));
+        ring.inject("slow-disk", "node: n5, factor: 10").lasting(ofMinutes(1));
         var node = ring.add("n9", "dc2", "r1");
         var joining = node.bootstrap();
         joining.awaitPercent(50);
@@ -29,7 +29,7 @@ class TwoDatacentersTest {
         node.crash();
         assertThat(joining.awaitFailure()).contains("n9 crashed");
         ring.runFor(ofMinutes(3));
-        node.restart();
+        node.start();
         node.resumeOperation().await();
 
         assertThat(ring.members()).contains("n9");

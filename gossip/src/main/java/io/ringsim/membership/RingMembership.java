@@ -89,12 +89,12 @@ public final class RingMembership implements Extension {
      * Joins a node in the datacenter and rack of {@code ringsim.membership}, by default {@code dc1} and {@code r1}.
      *
      * @param name the name of the node; not empty and without white space
-     * @param tokens the number of tokens, from 1 to 1536
+     * @param numTokens the number of tokens, from 1 to 1536
      * @return a stage as for {@link #join(String, int, Location)}
      * @throws IllegalArgumentException if the name or the number of tokens is invalid
      */
-    public CompletionStage<Done> join(String name, int tokens) {
-        return join(name, tokens, defaultLocation);
+    public CompletionStage<Done> join(String name, int numTokens) {
+        return join(name, numTokens, defaultLocation);
     }
 
     /**
@@ -102,18 +102,18 @@ public final class RingMembership implements Extension {
      * of the name, so a node has the same tokens after any restart. Repeating the call has no effect.
      *
      * @param name the name of the node; not empty and without white space
-     * @param tokens the number of tokens, from 1 to 1536; the node's share of the keys is roughly proportional to it
+     * @param numTokens the number of tokens, from 1 to 1536; the node's share of the keys is roughly proportional to it
      * @param location the datacenter and rack of the node
      * @return a stage that completes when {@link #ring()} has the node. It fails if the name is up on another member, or
      *     here with another number of tokens or location
      * @throws IllegalArgumentException if the name or the number of tokens is invalid
      */
-    public CompletionStage<Done> join(String name, int tokens, Location location) {
-        if (tokens < 1 || tokens > MAX_TOKENS) {
+    public CompletionStage<Done> join(String name, int numTokens, Location location) {
+        if (numTokens < 1 || numTokens > MAX_TOKENS) {
             throw new IllegalArgumentException(
-                    "cannot join " + name + " with " + tokens + " tokens: use 1 to " + MAX_TOKENS);
+                    "cannot join " + name + " with " + numTokens + " tokens: use 1 to " + MAX_TOKENS);
         }
-        var hashes = IntStream.range(0, tokens).mapToObj(index -> RingSnapshot.token(name + " " + index));
+        var hashes = IntStream.range(0, numTokens).mapToObj(index -> RingSnapshot.token(name + " " + index));
         var member =
                 new TokenRing.Member(new NodeId(name), location, hashes.sorted().toList());
         return request(reply -> new LocalNodes.Join(member, reply));

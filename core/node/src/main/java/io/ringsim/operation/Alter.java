@@ -57,6 +57,21 @@ public record Alter(NodeId node, Optional<String> keyspace, int replicas, Option
                             "dc", Kind.DATACENTER, "change the replication factor only in this datacenter", "dc1")),
             Alter::read);
 
+    /** {@return a request that the named node sets the replication factor of all keyspaces, in all datacenters} */
+    public static Alter of(String node, int replicationFactor) {
+        return new Alter(new NodeId(node), Optional.empty(), replicationFactor, Optional.empty());
+    }
+
+    /** {@return a copy that changes only this keyspace} */
+    public Alter withKeyspace(String name) {
+        return new Alter(node, Optional.of(name), replicas, datacenter);
+    }
+
+    /** {@return a copy that changes the replication factor only in this datacenter} */
+    public Alter withDatacenter(String name) {
+        return new Alter(node, keyspace, replicas, Optional.of(name));
+    }
+
     private static Request read(Arguments values) {
         return new Alter(values.node(), values.text("keyspace"), values.count(FACTOR), values.text("dc"));
     }

@@ -28,6 +28,11 @@ public record Assassinate(NodeId node) implements Request {
             "Forcibly removes a dead node from the ring without re-replicating its data.",
             Assassinate::new);
 
+    /** {@return a request to assassinate the named dead node} */
+    public static Assassinate of(String node) {
+        return new Assassinate(new NodeId(node));
+    }
+
     @Override
     @API(status = API.Status.INTERNAL)
     public OperationKind kind() {

@@ -39,6 +39,21 @@ public record Bootstrap(NodeId node, Location location, List<Token> tokens, Opti
         this(node, location, tokens, Optional.empty());
     }
 
+    /** {@return a request that the named node bootstraps with these tokens} */
+    public static Bootstrap of(String node, Location location, List<Token> tokens) {
+        return new Bootstrap(new NodeId(node), location, tokens);
+    }
+
+    /**
+     * {@return a request that the named node allocates its tokens, and then bootstraps} The tokens balance the ownership
+     * for three replicas per datacenter.
+     *
+     * @throws IllegalArgumentException if {@code numTokens} is less than 1
+     */
+    public static Bootstrap of(String node, Location location, int numTokens) {
+        return new Bootstrap(new NodeId(node), location, List.of(), Optional.of(TokenChoice.of(numTokens)));
+    }
+
     Bootstrap with(List<Token> chosen) {
         return new Bootstrap(node, location, chosen);
     }

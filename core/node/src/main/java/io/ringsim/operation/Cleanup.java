@@ -25,6 +25,11 @@ public record Cleanup(NodeId node) implements Request {
             List.of(),
             values -> new Cleanup(values.node()));
 
+    /** {@return a request to clean up the named node} */
+    public static Cleanup of(String node) {
+        return new Cleanup(new NodeId(node));
+    }
+
     @Override
     @API(status = API.Status.INTERNAL)
     public OperationKind kind() {

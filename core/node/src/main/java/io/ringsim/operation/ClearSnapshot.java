@@ -18,6 +18,16 @@ public record ClearSnapshot(NodeId node, SnapshotScope scope) implements Request
             List.of(SnapshotScope.TAG),
             values -> new ClearSnapshot(values.node(), SnapshotScope.of(values)));
 
+    /**
+     * {@return a request to delete a snapshot of the named node}
+     *
+     * @param tag the name of the snapshot
+     * @throws IllegalArgumentException if the tag is not valid as the name of a directory
+     */
+    public static ClearSnapshot of(String node, String tag) {
+        return new ClearSnapshot(new NodeId(node), new SnapshotScope(tag));
+    }
+
     @Override
     @API(status = API.Status.INTERNAL)
     public OperationKind kind() {

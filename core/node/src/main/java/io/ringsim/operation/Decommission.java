@@ -33,6 +33,16 @@ public record Decommission(NodeId node, boolean force) implements Request {
             List.of(Field.flag("force", "leave even if fewer nodes than the replication factor would remain")),
             values -> new Decommission(values.node(), values.flag("force")));
 
+    /** {@return a request to decommission the named node, without force} */
+    public static Decommission of(String node) {
+        return new Decommission(new NodeId(node), false);
+    }
+
+    /** {@return a copy that proceeds even if fewer nodes than the replication factor would remain} */
+    public Decommission withForce() {
+        return new Decommission(node, true);
+    }
+
     @Override
     @API(status = API.Status.INTERNAL)
     public OperationKind kind() {

@@ -21,6 +21,11 @@ public record FlushMemtables(NodeId node) implements Request {
             List.of(),
             values -> new FlushMemtables(values.node()));
 
+    /** {@return a request to flush the named node} */
+    public static FlushMemtables of(String node) {
+        return new FlushMemtables(new NodeId(node));
+    }
+
     @Override
     @API(status = API.Status.INTERNAL)
     public OperationKind kind() {

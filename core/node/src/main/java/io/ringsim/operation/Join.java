@@ -36,6 +36,21 @@ public record Join(NodeId node, Location location, List<Token> tokens, Optional<
         this(node, location, tokens, Optional.empty());
     }
 
+    /** {@return a request that the named node joins with these tokens} */
+    public static Join of(String node, Location location, List<Token> tokens) {
+        return new Join(new NodeId(node), location, tokens);
+    }
+
+    /**
+     * {@return a request that the named node allocates its tokens, and then joins} The tokens balance the ownership
+     * for three replicas per datacenter.
+     *
+     * @throws IllegalArgumentException if {@code numTokens} is less than 1
+     */
+    public static Join of(String node, Location location, int numTokens) {
+        return new Join(new NodeId(node), location, List.of(), Optional.of(TokenChoice.of(numTokens)));
+    }
+
     @Override
     @API(status = API.Status.INTERNAL)
     public OperationKind kind() {

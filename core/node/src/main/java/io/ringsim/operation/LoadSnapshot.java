@@ -28,6 +28,31 @@ public record LoadSnapshot(NodeId node, SnapshotScope scope, Optional<Path> dire
             List.of(SnapshotScope.TAG, SnapshotScope.KEYSPACE, SnapshotScope.TABLE),
             values -> new LoadSnapshot(values.node(), SnapshotScope.of(values), Optional.empty()));
 
+    /**
+     * {@return a request that the named node loads all tables of its own snapshot}
+     *
+     * @param tag the name of the snapshot
+     * @throws IllegalArgumentException if the tag is not valid as the name of a directory
+     */
+    public static LoadSnapshot of(String node, String tag) {
+        return new LoadSnapshot(new NodeId(node), new SnapshotScope(tag), Optional.empty());
+    }
+
+    /** {@return a copy that loads only the tables of this keyspace} */
+    public LoadSnapshot withKeyspace(String name) {
+        return new LoadSnapshot(node, new SnapshotScope(scope.name(), Optional.of(name), scope.table()), directory);
+    }
+
+    /** {@return a copy that loads only the tables with this name, which has no keyspace prefix} */
+    public LoadSnapshot withTable(String name) {
+        return new LoadSnapshot(node, new SnapshotScope(scope.name(), scope.keyspace(), Optional.of(name)), directory);
+    }
+
+    /** {@return a copy that loads the snapshots in this directory of the node's host, instead of the node's own} */
+    public LoadSnapshot withDirectory(Path path) {
+        return new LoadSnapshot(node, scope, Optional.of(path));
+    }
+
     @Override
     @API(status = API.Status.INTERNAL)
     public OperationKind kind() {

@@ -31,6 +31,11 @@ public record Move(NodeId node, Token token) implements Request {
             List.of(Field.required("token", Kind.TOKEN, "the new token", "42")),
             values -> new Move(values.node(), values.token("token")));
 
+    /** {@return a request to move the named node to a token} */
+    public static Move of(String node, Token token) {
+        return new Move(new NodeId(node), token);
+    }
+
     String doneMessage() {
         return "NORMAL: moved to " + token;
     }

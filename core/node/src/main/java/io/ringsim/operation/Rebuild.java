@@ -32,6 +32,21 @@ public record Rebuild(NodeId node, Optional<String> fromDatacenter, Optional<Str
                     Field.optional("keyspace", Kind.KEYSPACE, "rebuild only this keyspace", "shop")),
             values -> new Rebuild(values.node(), values.text("from"), values.text("keyspace")));
 
+    /** {@return a request to rebuild all keyspaces of the named node, from any datacenter} */
+    public static Rebuild of(String node) {
+        return new Rebuild(new NodeId(node), Optional.empty(), Optional.empty());
+    }
+
+    /** {@return a copy that streams only from this datacenter} */
+    public Rebuild from(String datacenter) {
+        return new Rebuild(node, Optional.of(datacenter), keyspace);
+    }
+
+    /** {@return a copy that rebuilds only this keyspace} */
+    public Rebuild withKeyspace(String name) {
+        return new Rebuild(node, fromDatacenter, Optional.of(name));
+    }
+
     @Override
     @API(status = API.Status.INTERNAL)
     public OperationKind kind() {

@@ -28,6 +28,11 @@ public record RemoveNode(NodeId node) implements Request {
             "Removes a dead node from the ring and re-replicates its data from the remaining replicas.",
             RemoveNode::new);
 
+    /** {@return a request to remove the named dead node} */
+    public static RemoveNode of(String node) {
+        return new RemoveNode(new NodeId(node));
+    }
+
     @Override
     @API(status = API.Status.INTERNAL)
     public OperationKind kind() {

@@ -8,12 +8,14 @@ import io.ringsim.operation.RequestForm.Kind;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
+import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.movement.MovementPlan;
 import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.Refusal;
 import io.ringsim.ring.movement.SourceChoice;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
@@ -49,6 +51,54 @@ public record Repair(NodeId node, RepairOptions options) implements Request {
                             "42"),
                     Field.flag("incremental", "not supported: every repair is a full repair")),
             Repair::read);
+
+    /** {@return a request for a full, parallel repair of all keyspaces and ranges of the named node} */
+    public static Repair of(String node) {
+        return new Repair(new NodeId(node), RepairOptions.ALL);
+    }
+
+    /** {@return a copy that repairs only these keyspaces, or all if there are none} */
+    public Repair withKeyspaces(String... names) {
+        return with(copy().keyspaces(List.of(names)));
+    }
+
+    /** {@return a copy in which only the replicas of these datacenters take part} They must include the node's. */
+    public Repair withDatacenters(String... names) {
+        return with(copy().datacenters(List.of(names)));
+    }
+
+    /** {@return a copy in which only the named replicas take part} They must include the node. */
+    public Repair withHosts(String... names) {
+        return with(copy().hosts(Stream.of(names).map(NodeId::new).toList()));
+    }
+
+    /** {@return a copy that repairs only the node's primary ranges} */
+    public Repair withPrimaryRange() {
+        return with(copy().isPrimaryOnly(true));
+    }
+
+    /** {@return a copy that repairs only this range} It must lie within one range of the node. */
+    public Repair withRange(TokenRange range) {
+        return with(copy().start(List.of(range.left())).end(List.of(range.right())));
+    }
+
+    /** {@return a copy with another number of replicas that build their Merkle trees at the same time} */
+    public Repair withParallelism(Parallelism parallelism) {
+        return with(copy().parallelism(parallelism));
+    }
+
+    /** {@return a copy that only reports mismatches, without streaming} */
+    public Repair withPreview() {
+        return with(copy().isPreview(true));
+    }
+
+    private RepairOptionsBuilder copy() {
+        return new RepairOptionsBuilder().from(options);
+    }
+
+    private Repair with(RepairOptionsBuilder changed) {
+        return new Repair(node, changed.build());
+    }
 
     private static Request read(Arguments values) {
         var parallelism = values.flag("sequential")

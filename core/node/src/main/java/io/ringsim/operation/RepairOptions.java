@@ -4,12 +4,15 @@ import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
+import io.ringsim.runtime.copy.CopyStyle;
 import java.util.List;
 import java.util.Optional;
 import org.apiguardian.api.API;
+import org.immutables.value.Value;
 
 /**
- * The options of a repair, corresponding to those of {@code nodetool repair}. Immutable.
+ * The options of a repair, corresponding to those of {@code nodetool repair}. The {@code with} methods of {@link Repair}
+ * set them. Immutable.
  *
  * @param keyspaces the keyspaces to repair; empty for all
  * @param datacenters the datacenters whose replicas take part; empty for all
@@ -23,6 +26,8 @@ import org.apiguardian.api.API;
  * @param isIncremental whether to repair only unrepaired data; not supported, so such a request is rejected
  */
 @API(status = API.Status.EXPERIMENTAL)
+@Value.Builder
+@CopyStyle
 public record RepairOptions(
         List<String> keyspaces,
         List<String> datacenters,
@@ -59,24 +64,6 @@ public record RepairOptions(
     /** Returns the requested subrange, or an empty list to repair all ranges. */
     List<TokenRange> ranges() {
         return start.isEmpty() ? List.of() : List.of(new TokenRange(start.get(0), end.get(0)));
-    }
-
-    /** {@return a copy with the given parallelism} */
-    public RepairOptions with(Parallelism other) {
-        return new RepairOptions(
-                keyspaces, datacenters, isPrimaryOnly, other, isPreview, hosts, start, end, isIncremental);
-    }
-
-    /** {@return a copy that only reports mismatches, without streaming} */
-    public RepairOptions asPreview() {
-        return new RepairOptions(
-                keyspaces, datacenters, isPrimaryOnly, parallelism, true, hosts, start, end, isIncremental);
-    }
-
-    /** {@return a copy that repairs only the given keyspaces, or all if the list is empty} */
-    public RepairOptions ofKeyspaces(List<String> names) {
-        return new RepairOptions(
-                names, datacenters, isPrimaryOnly, parallelism, isPreview, hosts, start, end, isIncremental);
     }
 
     /**

@@ -26,6 +26,11 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record Replace(NodeId node, NodeId replaced, Location location) implements Request {
+    /** {@return a request that the named node, in the given datacenter and rack, replaces a dead member} */
+    public static Replace of(String node, String dead, Location location) {
+        return new Replace(new NodeId(node), new NodeId(dead), location);
+    }
+
     @Override
     @API(status = API.Status.INTERNAL)
     public OperationKind kind() {

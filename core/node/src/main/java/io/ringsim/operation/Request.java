@@ -22,6 +22,10 @@ import org.apiguardian.api.API;
  * hosts forward them, and observers use them to identify the running operation. Implementations
  * are immutable.
  *
+ * <p>Each request has a factory {@code of} for its required parts, and methods that return a copy with an optional part,
+ * as in {@code Alter.of("n1", 4).withKeyspace("shop")}. They throw an {@link IllegalArgumentException} if the name of a node
+ * is empty or contains white space. They do not check the names against a ring.
+ *
  * <p>A new kind of operation needs a record that implements this interface, an {@link OperationKind}, a class with its
  * steps, built on {@link Steps}, and a test. Adding a {@link RequestForm} makes the operation available in scenarios, plans and host
  * commands.

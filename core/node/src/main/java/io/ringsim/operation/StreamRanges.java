@@ -40,6 +40,21 @@ public record StreamRanges(NodeId node, NodeId target, String keyspace, List<Str
         ranges = List.copyOf(ranges);
     }
 
+    /** {@return a request that the named node streams all tables of a keyspace, in all ranges that the target shares} */
+    public static StreamRanges of(String node, String target, String keyspace) {
+        return new StreamRanges(new NodeId(node), new NodeId(target), keyspace, List.of(), List.of());
+    }
+
+    /** {@return a copy that streams only these tables, or all if there are none} */
+    public StreamRanges withTables(String... names) {
+        return new StreamRanges(node, target, keyspace, List.of(names), ranges);
+    }
+
+    /** {@return a copy that streams only these ranges, or all if the list is empty} */
+    public StreamRanges withRanges(List<TokenRange> only) {
+        return new StreamRanges(node, target, keyspace, tables, only);
+    }
+
     @Override
     @API(status = API.Status.INTERNAL)
     public OperationKind kind() {

@@ -33,6 +33,31 @@ public record TakeSnapshot(NodeId node, SnapshotScope scope, Duration ttl) imple
                     SnapshotScope.of(values),
                     values.text("ttl").map(Units::time).orElse(Duration.ZERO)));
 
+    /**
+     * {@return a request for a snapshot of all tables of the named node, which does not expire}
+     *
+     * @param tag the name of the snapshot
+     * @throws IllegalArgumentException if the tag is not valid as the name of a directory
+     */
+    public static TakeSnapshot of(String node, String tag) {
+        return new TakeSnapshot(new NodeId(node), new SnapshotScope(tag), Duration.ZERO);
+    }
+
+    /** {@return a copy that includes only the tables of this keyspace} */
+    public TakeSnapshot withKeyspace(String name) {
+        return new TakeSnapshot(node, new SnapshotScope(scope.name(), Optional.of(name), scope.table()), ttl);
+    }
+
+    /** {@return a copy that includes only the tables with this name, which has no keyspace prefix} */
+    public TakeSnapshot withTable(String name) {
+        return new TakeSnapshot(node, new SnapshotScope(scope.name(), scope.keyspace(), Optional.of(name)), ttl);
+    }
+
+    /** {@return a copy whose snapshot the node deletes after this time} Zero means never. */
+    public TakeSnapshot withTtl(Duration time) {
+        return new TakeSnapshot(node, scope, time);
+    }
+
     @Override
     @API(status = API.Status.INTERNAL)
     public OperationKind kind() {

@@ -44,6 +44,10 @@ public record TokenChoice(int count, int replicationFactor, Optional<String> key
         this(count, replicationFactor, Optional.empty());
     }
 
+    static TokenChoice of(int count) {
+        return new TokenChoice(count, CassandraTokenAllocator.DEFAULT_REPLICATION_FACTOR);
+    }
+
     /**
      * Returns the tokens that Cassandra would choose. They depend only on the members, not on other joining nodes.
      *

@@ -28,6 +28,16 @@ public record UnsafeRecover(NodeId node, boolean force) implements Request {
             List.of(Field.flag("force", "confirm that the missing voters will never return")),
             values -> new UnsafeRecover(values.node(), values.flag("force")));
 
+    /** {@return a request to recover with the metadata of the named node} It is refused without {@link #withForce}. */
+    public static UnsafeRecover of(String node) {
+        return new UnsafeRecover(new NodeId(node), false);
+    }
+
+    /** {@return a copy that confirms that the other voters will never return} */
+    public UnsafeRecover withForce() {
+        return new UnsafeRecover(node, true);
+    }
+
     @Override
     @API(status = API.Status.INTERNAL)
     public OperationKind kind() {

@@ -49,8 +49,8 @@ class RepairTest {
     }
 
     private static Repair repair(Parallelism parallelism, boolean isPreview) {
-        var options = RepairOptions.ALL.with(parallelism);
-        return new Repair(N1, isPreview ? options.asPreview() : options);
+        var repair = Repair.of("n1").withParallelism(parallelism);
+        return isPreview ? repair.withPreview() : repair;
     }
 
     @ParameterizedTest

@@ -14,8 +14,8 @@ import akka.actor.typed.javadsl.Receive;
 import io.ringsim.cql.server.CqlServer;
 import io.ringsim.gossip.cluster.ClusterLayer;
 import io.ringsim.gossip.cluster.ClusterLayerSettings;
-import io.ringsim.host.RingHost.AddNode;
 import io.ringsim.host.RingHost.AwaitNode;
+import io.ringsim.host.RingHost.BootstrapNode;
 import io.ringsim.host.RingHost.CancelJoin;
 import io.ringsim.host.RingHost.Command;
 import io.ringsim.host.RingHost.CrashNode;
@@ -30,8 +30,8 @@ import io.ringsim.host.RingHost.Leave;
 import io.ringsim.host.RingHost.Maintain;
 import io.ringsim.host.RingHost.Operate;
 import io.ringsim.host.RingHost.Phase;
-import io.ringsim.host.RingHost.RestartNode;
 import io.ringsim.host.RingHost.ResumeJoin;
+import io.ringsim.host.RingHost.StartNode;
 import io.ringsim.host.RingHost.State;
 import io.ringsim.host.RingHost.StopNode;
 import io.ringsim.host.RingHost.Watch;
@@ -235,10 +235,10 @@ final class HostActor extends AbstractBehavior<Command> {
                 .onMessage(GetState.class, this::onGetState)
                 .onMessage(FindNode.class, this::onFindNode)
                 .onMessage(AwaitNode.class, await -> awaitStart(await.node(), await.replyTo()))
-                .onMessage(AddNode.class, this::onAddNode)
+                .onMessage(BootstrapNode.class, this::onBootstrapNode)
                 .onMessage(StopNode.class, stop -> onStopNode(stop.node(), stop.replyTo(), this::flushAndStop))
                 .onMessage(CrashNode.class, crash -> onStopNode(crash.node(), crash.replyTo(), this::crash))
-                .onMessage(RestartNode.class, this::onRestartNode)
+                .onMessage(StartNode.class, this::onStartNode)
                 .onMessage(CancelJoin.class, this::onCancelJoin)
                 .onMessage(CancellationEnded.class, this::onCancellationEnded)
                 .onMessage(ResumeJoin.class, this::onResumeJoin)
@@ -572,7 +572,7 @@ final class HostActor extends AbstractBehavior<Command> {
         return isMember && listeners.isPresent() ? listeners.get().outcome(node) : outcome;
     }
 
-    private Behavior<Command> onAddNode(AddNode command) {
+    private Behavior<Command> onBootstrapNode(BootstrapNode command) {
         var node = command.node();
         if (phase != Phase.RUNNING) {
             return refuse(command.replyTo(), "this host is " + phase);
@@ -621,7 +621,7 @@ final class HostActor extends AbstractBehavior<Command> {
         nodes.actor(node).ifPresent(getContext()::stop);
     }
 
-    private Behavior<Command> onRestartNode(RestartNode command) {
+    private Behavior<Command> onStartNode(StartNode command) {
         var node = command.node();
         if (phase != Phase.RUNNING) {
             return refuse(command.replyTo(), "this host is " + phase);

@@ -186,7 +186,7 @@ final class HostedNodes {
             problem(
                     node,
                     Optional.of("its join was cancelled; "
-                            + (isEmbedded ? "call RingHost.addNode" : "run ringsim admin resume --node " + node)
+                            + (isEmbedded ? "call RingHost.bootstrap" : "run ringsim admin resume --node " + node)
                             + ", or restart the host"));
         } else if (isNew && !added.contains(node)) {
             newNodes.add(node);

@@ -87,8 +87,7 @@ final class JoinCancellation {
 
     private Behavior<Command> restarting() {
         setup.host()
-                .tell(new RingHost.RestartNode(
-                        node, context.messageAdapter(Operation.Outcome.class, HostReplied::new)));
+                .tell(new RingHost.StartNode(node, context.messageAdapter(Operation.Outcome.class, HostReplied::new)));
         return awaiting()
                 .onMessage(
                         HostReplied.class, started -> finding(started.outcome().reason()))

@@ -6,13 +6,11 @@ import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.Repair;
-import io.ringsim.operation.RepairOptions;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Randomness;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
 /** When a node repairs its primary ranges, like a cron job with {@code nodetool repair -pr}. */
@@ -23,17 +21,6 @@ record RepairSchedule(Duration interval) {
     static final RepairSchedule DAILY = new RepairSchedule(Duration.ofDays(1));
 
     private static final Duration RETRY_DELAY = Duration.ofMinutes(1);
-
-    private static final RepairOptions PRIMARY_RANGES = new RepairOptions(
-            List.of(),
-            List.of(),
-            true,
-            RepairOptions.Parallelism.PARALLEL,
-            false,
-            List.of(),
-            List.of(),
-            List.of(),
-            false);
 
     private record Event(Optional<Operation.Outcome> outcome) {
         static final Event DUE = new Event(Optional.empty());
@@ -53,7 +40,7 @@ record RepairSchedule(Duration interval) {
     }
 
     static Repair request(NodeId node) {
-        return new Repair(node, PRIMARY_RANGES);
+        return Repair.of(node.value()).withPrimaryRange();
     }
 
     /** Each name has its own time of day, so that restarts do not postpone the repair, and nodes seldom repair at once. */

@@ -48,10 +48,10 @@ public final class RingHost {
             permits GetState,
                     FindNode,
                     AwaitNode,
-                    AddNode,
+                    BootstrapNode,
                     StopNode,
                     CrashNode,
-                    RestartNode,
+                    StartNode,
                     CancelJoin,
                     ResumeJoin,
                     Operate,
@@ -96,11 +96,11 @@ public final class RingHost {
      * @param tokens the node's tokens; if empty, it chooses {@link HostSettings.Joining#tokens()} tokens
      * @param replyTo receives the outcome of the bootstrap
      */
-    public record AddNode(
+    public record BootstrapNode(
             NodeId node, Location location, List<Token> tokens, ActorRef<? super Operation.Outcome> replyTo)
             implements Command {
         /** Copies the tokens into an unmodifiable list. */
-        public AddNode {
+        public BootstrapNode {
             tokens = List.copyOf(tokens);
         }
     }
@@ -129,7 +129,7 @@ public final class RingHost {
      * @param node a node of this host
      * @param replyTo receives the same reply as for {@link AwaitNode}, or {@code Refused} if the node is running
      */
-    public record RestartNode(NodeId node, ActorRef<? super Operation.Outcome> replyTo) implements Command {}
+    public record StartNode(NodeId node, ActorRef<? super Operation.Outcome> replyTo) implements Command {}
 
     /**
      * Cancels the bootstrap or replacement of a node, whether it is running, waiting for its turn, or being retried. The
@@ -453,11 +453,11 @@ public final class RingHost {
      * @return the bootstrap
      * @throws IllegalArgumentException if the name is empty or contains white space
      */
-    public RingOperation addNode(String name) {
+    public RingOperation bootstrap(String name) {
         var node = new NodeId(name);
         return run(
                 request -> request instanceof Bootstrap && request.node().equals(node),
-                replyTo -> new AddNode(node, settings.location(), List.of(), replyTo));
+                replyTo -> new BootstrapNode(node, settings.location(), List.of(), replyTo));
     }
 
     /**

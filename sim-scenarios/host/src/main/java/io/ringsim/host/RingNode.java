@@ -125,8 +125,8 @@ public final class RingNode {
     }
 
     /** Starts a node that was stopped or has failed, with its data. */
-    public RingOperation restart() {
-        return host.run(request -> false, replyTo -> new RingHost.RestartNode(node, replyTo));
+    public RingOperation start() {
+        return host.run(request -> false, replyTo -> new RingHost.StartNode(node, replyTo));
     }
 
     /** Flushes or compacts the node's store. There is no timeout. */

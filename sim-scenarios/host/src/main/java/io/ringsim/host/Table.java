@@ -71,7 +71,7 @@ public final class Table<K, V> {
      *
      * @param level the level of the calls that name none; QUORUM by default
      */
-    public Table<K, V> withLevel(ConsistencyLevel level) {
+    public Table<K, V> withConsistency(ConsistencyLevel level) {
         return with(new Options(
                 Objects.requireNonNull(level, "the consistency level"), options.ttl(), options.readsBeforeWrite()));
     }

@@ -83,7 +83,7 @@ class ClusteredRingTest {
                                 List.of(Bytes.utf8("bob").toArray()))))
                 .hasToString("[{t=null}]");
         var host = Ring.get(web).init(HostSettings.create(web).withLocation(new Location("west", "r1")));
-        members.assertFails(host.addNode("web-1").result(), Kind.REFUSED, "lack 'store'");
+        members.assertFails(host.bootstrap("web-1").result(), Kind.REFUSED, "lack 'store'");
         members.assertFails(orders(web).get("bob", LOCAL_QUORUM), Kind.UNAVAILABLE, "west");
         assertThat(Members.disks(web).byName()).isEmpty();
     }
@@ -310,9 +310,9 @@ class ClusteredRingTest {
         IntStream.range(0, 100).forEach(i -> members.await(orders(web).put("key " + i, Members.noise(i), ALL)));
         var host = Ring.get(stores.get(0)).init();
         var other = Ring.get(stores.get(1)).init();
-        var joining = host.addNode("x-1");
+        var joining = host.bootstrap("x-1");
         members.runFor(3);
-        members.assertFails(other.addNode("y-1").result(), Kind.REFUSED, "x-1");
+        members.assertFails(other.bootstrap("y-1").result(), Kind.REFUSED, "x-1");
         members.await(Ring.get(stores.get(2)).init().stop());
         members.assertFails(joining.result(), Kind.FAILED, "c-1");
         assertThat(members.await(host.state()).nodes().get(1).problem().orElseThrow())
@@ -321,7 +321,7 @@ class ClusteredRingTest {
         members.await(host.node("x-1").cancelJoin().result());
         Ring.get(stores.get(2)).init();
         stores.forEach(member -> members.await(Ring.get(member).ready()));
-        members.await(host.addNode("x-1").result());
+        members.await(host.bootstrap("x-1").result());
         members.await(other.leave().result());
     }
 }

@@ -57,9 +57,9 @@ class LocalRingTest {
     }
 
     /** Adds a node that has to stream for several seconds. */
-    private RingOperation addNodeSlowly() {
+    private RingOperation bootstrapSlowly() {
         IntStream.range(0, 100).forEach(i -> members.await(orders(system).put("key " + i, Members.noise(i), ALL)));
-        return host.addNode("shop-4");
+        return host.bootstrap("shop-4");
     }
 
     private List<CqlRow> cql(String statement, @Nullable Object... values) {
@@ -178,11 +178,11 @@ class LocalRingTest {
         ring.events().runForeach(events::add, system);
         IntStream.range(0, 200).forEach(i -> orders(system).put("key " + i, "value", ALL));
 
-        var progress = members.all(host.addNode("shop-4").progress(), system);
+        var progress = members.all(host.bootstrap("shop-4").progress(), system);
         members.await(host.node("shop-1").decommission().result());
         members.await(host.stop());
         var restarted = ring.init();
-        members.await(restarted.addNode("shop-5").result());
+        members.await(restarted.bootstrap("shop-5").result());
 
         assertThat(progress)
                 .extracting(RingOperation.Progress::percent)
@@ -200,29 +200,29 @@ class LocalRingTest {
     void anOperationFailsIfItIsRefusedOrItsHostStops() {
         members.assertFails(host.node("shop-1").decommission().result(), Kind.REFUSED, "replication factor");
         members.assertFails(host.node("other-1").repair().progress().run(system), Kind.REFUSED, "no node other-1");
-        var joining = addNodeSlowly();
+        var joining = bootstrapSlowly();
         members.runFor(1);
         members.await(host.stop());
 
         members.assertFails(joining.result(), Kind.FAILED, "stopped");
-        members.assertFails(host.addNode("shop-5").result(), Kind.FAILED, "Ring.init starts it again");
+        members.assertFails(host.bootstrap("shop-5").result(), Kind.FAILED, "Ring.init starts it again");
         members.assertFails(orders(system).get("a", ONE), Kind.UNAVAILABLE, "call Ring.init");
     }
 
     @Test
     void aBootstrapThatWasRejectedCanBeRequestedAgain() {
-        var first = addNodeSlowly();
+        var first = bootstrapSlowly();
         members.runFor(2);
-        members.assertFails(host.addNode("shop-5").result(), Kind.REFUSED, "bootstrapping");
+        members.assertFails(host.bootstrap("shop-5").result(), Kind.REFUSED, "bootstrapping");
         members.await(first.result());
 
-        members.await(host.addNode("shop-5").result());
+        members.await(host.bootstrap("shop-5").result());
     }
 
     @Test
     void aSnapshotIsTakenDuringABootstrapAndRestoresATruncatedTable() {
         var node = host.node("shop-1");
-        var joining = addNodeSlowly();
+        var joining = bootstrapSlowly();
         members.runFor(1);
         members.await(node.snapshot("monday", Duration.ZERO).result());
         members.assertFails(node.loadSnapshot("monday").result(), Kind.REFUSED, "joining");

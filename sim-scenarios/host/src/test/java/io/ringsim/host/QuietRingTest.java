@@ -75,7 +75,7 @@ class QuietRingTest {
                 "stream",
                 host.operate(
                         new StreamRanges(new NodeId("shop-1"), new NodeId("shop-2"), "shop", List.of(), List.of())));
-        complete("join", host.addNode("shop-4"));
+        complete("join", host.bootstrap("shop-4"));
         complete("cleanup", host.node("shop-1").cleanup());
         complete("decommission", host.node("shop-2").decommission());
         serve(member);

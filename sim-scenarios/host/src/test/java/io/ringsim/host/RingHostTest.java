@@ -187,7 +187,7 @@ class RingHostTest {
         file.write(file.read()
                 .withDone(List.of(new Transfer("shop", new TokenRange(tokens.get(0), tokens.get(1)), FIRST, SECOND))));
 
-        CompletionStage<Operation.Outcome> joined = ask(host, replyTo -> new RingHost.RestartNode(SECOND, replyTo));
+        CompletionStage<Operation.Outcome> joined = ask(host, replyTo -> new RingHost.StartNode(SECOND, replyTo));
         simulation.runFor(Duration.ofSeconds(5));
 
         assertThat(file.read().done()).isEmpty();
@@ -252,7 +252,7 @@ class RingHostTest {
     }
 
     private CompletionStage<Operation.Outcome> add(NodeId node) {
-        return ask(host, replyTo -> new RingHost.AddNode(node, WEST, List.of(), replyTo));
+        return ask(host, replyTo -> new RingHost.BootstrapNode(node, WEST, List.of(), replyTo));
     }
 
     private Operation.Outcome crash(NodeId node) {
@@ -260,7 +260,7 @@ class RingHostTest {
     }
 
     private Operation.Outcome restart(NodeId node) {
-        return run(replyTo -> new RingHost.RestartNode(node, replyTo));
+        return run(replyTo -> new RingHost.StartNode(node, replyTo));
     }
 
     private RingHost.State state() {

@@ -170,7 +170,7 @@ class StreamRangesTest {
     private void setRunning(boolean isRunning, NodeId... nodes) {
         for (var name : nodes) {
             var node = host.node(name.value());
-            members.await((isRunning ? node.restart() : node.stop()).result());
+            members.await((isRunning ? node.start() : node.stop()).result());
         }
         members.runFor(15);
     }

@@ -115,9 +115,9 @@ class TableTest {
         members.await(ring.init().node("shop-3").stop().result());
         members.runFor(2);
 
-        members.await(orders.withLevel(ConsistencyLevel.ANY).put("key", "tea"));
+        members.await(orders.withConsistency(ConsistencyLevel.ANY).put("key", "tea"));
 
-        assertThat(members.await(orders.withLevel(ONE).get("key"))).contains("tea");
+        assertThat(members.await(orders.withConsistency(ONE).get("key"))).contains("tea");
         assertThat(failureOf(orders.get("key")).isRetryable()).isTrue();
         members.await(ring.execute("CREATE TABLE IF NOT EXISTS shop.orders (k int PRIMARY KEY)", ONE));
         members.assertFails(

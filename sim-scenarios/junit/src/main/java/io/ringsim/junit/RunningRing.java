@@ -50,7 +50,7 @@ final class RunningRing {
                             name -> script(application, name));
             if (!isCreated && definition.replicas.isPresent()) {
                 throw new IllegalArgumentException("a script creates the keyspace " + definition.keyspace
-                        + ", so replicating(...) has no effect; remove one of the two");
+                        + ", so replicationFactor(...) has no effect; remove one of the two");
             }
             loading.join();
             return ring;

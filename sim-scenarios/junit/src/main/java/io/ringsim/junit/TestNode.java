@@ -6,7 +6,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node of a {@link TestRing}. {@link #stop}, {@link #crash}, {@link #restart} and {@link #decommission} block until all running
+ * A node of a {@link TestRing}. {@link #stop}, {@link #crash}, {@link #start} and {@link #decommission} block until all running
  * nodes and the ring's sessions have seen the change. Thread-safe.
  */
 public final class TestNode {
@@ -59,7 +59,7 @@ public final class TestNode {
      * @throws IllegalStateException if the node is running
      * @throws UncheckedIOException if another process has taken the port
      */
-    public void restart() {
+    public void start() {
         ring.running().nodes.restart(number);
         ring.running().awaitSessions(number, true);
     }
@@ -76,13 +76,13 @@ public final class TestNode {
     /**
      * Delays every message to and from the node, and every client request to it, until {@link #resume}.
      *
-     * @param delay the additional latency, with millisecond precision
+     * @param latency the additional latency, with millisecond precision
      */
-    public void slow(Duration delay) {
-        ring.running().nodes.slow(number, delay);
+    public void delay(Duration latency) {
+        ring.running().nodes.slow(number, latency);
     }
 
-    /** Cancels {@link #pause} and {@link #slow}, and delivers the messages that were held back. */
+    /** Cancels {@link #pause} and {@link #delay}, and delivers the messages that were held back. */
     public void resume() {
         ring.running().nodes.resume(number);
     }

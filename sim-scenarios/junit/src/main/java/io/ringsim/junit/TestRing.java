@@ -144,8 +144,8 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
      * @param count Cassandra's {@code num_tokens}; 1 by default
      * @throws IllegalArgumentException if the count is less than 1
      */
-    public TestRing vnodes(int count) {
-        return with(copy -> copy.vnodes = positive("vnodes", count));
+    public TestRing numTokens(int count) {
+        return with(copy -> copy.vnodes = positive("numTokens", count));
     }
 
     /**
@@ -163,7 +163,7 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
      * @param factor the number of replicas in each datacenter
      * @throws IllegalArgumentException if the factor is less than 1
      */
-    public TestRing replicating(int factor) {
+    public TestRing replicationFactor(int factor) {
         return with(copy -> copy.replicas = OptionalInt.of(positive("the replication factor", factor)));
     }
 
@@ -297,7 +297,7 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
      *
      * @param except the tables that keep their rows, such as {@code flyway_schema_history}, {@code shop.countries} or {@code shop.*}
      * @throws IllegalArgumentException if an exception matches no table
-     * @throws IllegalStateException if a node is paused, slow or partitioned, or no majority is running
+     * @throws IllegalStateException if a node is paused, delayed or partitioned, or no majority is running
      */
     public void truncateAll(String... except) {
         running().nodes.truncateAll(except);
@@ -336,27 +336,27 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
      *
      * @throws IllegalStateException if the bootstrap is rejected or fails, for example because a replica is down
      */
-    public TestNode add() {
+    public TestNode bootstrap() {
         return node(running().add());
     }
 
     /**
-     * Partitions the network, as {@link #partition(Collection)} does.
+     * Partitions the network, as {@link #isolate(Collection)} does.
      *
      * @param side the nodes to separate from all others
      */
-    public void partition(TestNode... side) {
-        partition(List.of(side));
+    public void isolate(TestNode... side) {
+        isolate(List.of(side));
     }
 
     /**
-     * Partitions the network, replacing any earlier partition. Blocks until each side has marked the other DOWN. Clients reach both
-     * sides.
+     * Partitions the network between these nodes and all others, replacing any earlier partition. Blocks until each side has marked
+     * the other DOWN. Clients reach both sides.
      *
      * @param side the nodes to separate from all others
      * @throws IllegalArgumentException if either side would be empty
      */
-    public void partition(Collection<TestNode> side) {
+    public void isolate(Collection<TestNode> side) {
         var numbers = side.stream().map(node -> node.numberIn(this)).distinct().toList();
         if (numbers.isEmpty()) {
             throw new IllegalArgumentException("a partition needs nodes on both sides; name the nodes of one side");

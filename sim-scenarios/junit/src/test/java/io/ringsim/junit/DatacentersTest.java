@@ -14,8 +14,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** A ring with datacenters, racks and vnodes, as the Java driver sees it. */
 class DatacentersTest {
     @RegisterExtension
-    static final TestRing RING =
-            TestRing.ofNodes(4).datacenters("east", "west").racks(2).vnodes(8).schema("orders.cql");
+    static final TestRing RING = TestRing.ofNodes(4)
+            .datacenters("east", "west")
+            .racks(2)
+            .numTokens(8)
+            .schema("orders.cql");
 
     private static SimpleStatement order(String who, DefaultConsistencyLevel level) {
         return SimpleStatement.newInstance("INSERT INTO orders (who, at, what) VALUES (?, 1, 'tea')", who)
@@ -45,7 +48,7 @@ class DatacentersTest {
 
     @Test
     void aDatacenterThatIsCutOffServesLocalQuorumButNotEachQuorum(CqlSession session) {
-        RING.partition(RING.node(2), RING.node(4));
+        RING.isolate(RING.node(2), RING.node(4));
 
         session.execute(order("alice", DefaultConsistencyLevel.LOCAL_QUORUM));
         assertThatThrownBy(() -> session.execute(order("alice", DefaultConsistencyLevel.EACH_QUORUM)))
@@ -72,7 +75,7 @@ class DatacentersTest {
     void anAddedNodeJoinsTheNextDatacenterWithoutLosingRows(CqlSession session) {
         IntStream.range(0, 50).forEach(i -> session.execute(order("carol" + i, DefaultConsistencyLevel.ALL)));
 
-        var fifth = RING.add();
+        var fifth = RING.bootstrap();
         assertThat(RING.contactPoints("east")).hasSize(3);
         assertThat(RING.contactPoints("west")).hasSize(2);
         assertThatThrownBy(() -> RING.contactPoints("north"))
@@ -91,6 +94,6 @@ class DatacentersTest {
                 .hasMessageContaining("each datacenter needs a node; found nodes = 1");
         assertThatThrownBy(() -> TestRing.ofNodes(2).datacenters("east", "east"))
                 .hasMessageContaining("distinct");
-        assertThatThrownBy(() -> TestRing.ofNodes(2).vnodes(0)).hasMessageContaining("vnodes (0)");
+        assertThatThrownBy(() -> TestRing.ofNodes(2).numTokens(0)).hasMessageContaining("numTokens (0)");
     }
 }

@@ -47,11 +47,11 @@ class FaultRoundsTest {
             session.execute(WRITE.setConsistencyLevel(ConsistencyLevel.QUORUM));
             RING.nodes().stream().filter(node -> !node.equals(target)).forEach(node -> assertAlive(node, 2));
 
-            target.restart();
+            target.start();
             assertAlive(target, 3);
             RING.nodes().forEach(node -> assertAlive(node, 3));
 
-            RING.partition(target);
+            RING.isolate(target);
             RING.nodes().forEach(node -> assertAlive(node, node.equals(target) ? 1 : 2));
 
             RING.heal();

@@ -20,7 +20,7 @@ class IsolationTest {
                     ring.execute("CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t (id) VALUES (1)");
                     ring.node(2).stop();
                     ring.reset();
-                    ring.add();
+                    ring.bootstrap();
                     ring.compact();
                     System.out.println("done");
                 }

@@ -113,7 +113,7 @@ class RolesTest {
 
         RING.node(1).stop();
         RING.node(2).stop();
-        RING.node(2).restart();
+        RING.node(2).start();
 
         try (var bob = logIn("Bob", "tea")) {
             assertThat(names(bob, "LIST USERS")).containsExactly("Bob");

@@ -36,7 +36,7 @@ class ScriptsTest {
 
     @Test
     void aScriptUsesTheConsistencyLevelThatItSets() {
-        RING.partition(RING.nodes("dc2"));
+        RING.isolate(RING.nodes("dc2"));
 
         RING.execute("\uFEFFTRACING ON\r\nSELECT * FROM orders;\r\nEXIT\nnot CQL");
         assertThatThrownBy(() -> RING.execute("consistency all -- strict\nSELECT * FROM orders"))
@@ -63,7 +63,7 @@ class ScriptsTest {
     void theRowsOfScriptsSurviveACrash() {
         try (var ring = TestRing.ofNodes(1).schema("orders.cql", "rows.cql")) {
             ring.node(1).crash();
-            ring.node(1).restart();
+            ring.node(1).start();
 
             assertThat(ring.session().execute("SELECT * FROM orders").all()).hasSize(1);
         }

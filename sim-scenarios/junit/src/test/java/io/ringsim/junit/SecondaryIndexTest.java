@@ -70,7 +70,7 @@ class SecondaryIndexTest {
         for (int k = 0; k < 200; k++) {
             session.execute("INSERT INTO streamed (k, v) VALUES (?, ?)", k, k % 10);
         }
-        RING.add();
+        RING.bootstrap();
 
         var query = SimpleStatement.newInstance("SELECT k FROM streamed WHERE v = 3")
                 .setConsistencyLevel(DefaultConsistencyLevel.ONE)

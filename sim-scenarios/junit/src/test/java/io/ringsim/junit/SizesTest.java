@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** The limits of sizes. Numbers and texts are those that Cassandra 5.0.5 gave for the same statements. */
 class SizesTest {
     @RegisterExtension
-    static final TestRing RING = TestRing.ofNodes(1).replicating(1);
+    static final TestRing RING = TestRing.ofNodes(1).replicationFactor(1);
 
     private static final String INSERT = "INSERT INTO t (p, c, d) VALUES (?, ?, ?)";
 

@@ -33,7 +33,7 @@ import org.springframework.data.domain.Slice;
 /** Unmodified Spring Data Cassandra repositories, with the schema that Spring Data creates. */
 class SpringDataTest {
     @RegisterExtension
-    static final TestRing RING = TestRing.ofNodes(3).replicating(3);
+    static final TestRing RING = TestRing.ofNodes(3).replicationFactor(3);
 
     @UserDefinedType
     record Address(String town, int code) {}

@@ -200,7 +200,7 @@ class StatementRulesTest {
         RING.node(3).stop();
 
         RING.truncateAll();
-        RING.node(3).restart();
+        RING.node(3).start();
 
         assertThat(session.execute(quorum("SELECT * FROM orders").setConsistencyLevel(ConsistencyLevel.ALL))
                         .all())

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 class TestRingTest {
     @RegisterExtension
-    static final TestRing RING = TestRing.ofNodes(3).replicating(3).schema("orders.cql");
+    static final TestRing RING = TestRing.ofNodes(3).replicationFactor(3).schema("orders.cql");
 
     private static SimpleStatement quorum(String text) {
         return SimpleStatement.newInstance(text).setConsistencyLevel(DefaultConsistencyLevel.QUORUM);
@@ -41,7 +41,7 @@ class TestRingTest {
         session.execute(order("alice", 2));
         assertThat(ordersOf(session, "alice")).isEqualTo(2);
 
-        RING.node(2).restart();
+        RING.node(2).start();
         assertThat(ordersOf(session, "alice")).isEqualTo(2);
     }
 
@@ -51,7 +51,7 @@ class TestRingTest {
 
         RING.node(2).crash();
         session.execute(order("frank", 2));
-        RING.node(2).restart();
+        RING.node(2).start();
 
         var all = SimpleStatement.newInstance("SELECT * FROM orders WHERE who = 'frank'")
                 .setConsistencyLevel(DefaultConsistencyLevel.ALL);
@@ -86,7 +86,7 @@ class TestRingTest {
 
     @Test
     void aRunningNodeCannotBeRestarted() {
-        assertThatThrownBy(RING.node(1)::restart)
+        assertThatThrownBy(RING.node(1)::start)
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessage("n1 is running; stop or crash it first");
     }
@@ -102,7 +102,7 @@ class TestRingTest {
     @Test
     void aQuorumNeedsMoreThanOneSideOfAPartition(CqlSession session) {
         var order = order("bob", 1).setNode(node(session, 1));
-        RING.partition(RING.node(1));
+        RING.isolate(RING.node(1));
 
         assertThatThrownBy(() -> session.execute(order)).hasMessageContaining("2 required but only 1 alive");
 
@@ -129,7 +129,7 @@ class TestRingTest {
             session.execute(order("dave" + i, i));
         }
 
-        var fourth = RING.add();
+        var fourth = RING.bootstrap();
         assertThat(RING.contactPoints()).hasSize(4);
         fourth.decommission();
 

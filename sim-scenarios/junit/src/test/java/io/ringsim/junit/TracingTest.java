@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** The query traces that a client can retrieve. */
 class TracingTest {
     @RegisterExtension
-    static final TestRing RING = TestRing.ofNodes(2).replicating(2).schema("orders.cql");
+    static final TestRing RING = TestRing.ofNodes(2).replicationFactor(2).schema("orders.cql");
 
     private static ExecutionInfo execute(CqlSession session, String text) {
         var statement = SimpleStatement.newInstance(text)

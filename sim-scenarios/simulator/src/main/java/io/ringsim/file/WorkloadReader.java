@@ -241,7 +241,7 @@ final class WorkloadReader {
             known.requireWholeHosts(keys, "transport", "only whole hosts have CQL servers", "transport: direct");
         }
         try {
-            return workload.over(transport);
+            return workload.withTransport(transport);
         } catch (IllegalArgumentException unsupported) {
             keys.error(
                     "transport",

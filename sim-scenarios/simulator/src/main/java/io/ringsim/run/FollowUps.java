@@ -123,11 +123,11 @@ final class FollowUps {
         var affected = all.stream()
                 .filter(name -> doubtfulOperations.stream().anyMatch(any -> any.concerns(name)))
                 .toList();
-        var options = affected.equals(all) ? RepairOptions.ALL : RepairOptions.ALL.ofKeyspaces(affected);
+        var only = affected.equals(all) ? new String[0] : affected.toArray(String[]::new);
         var steps = doubtful.stream()
                 .flatMap(step -> ring.nodes().stream()
                         .filter(node -> node.isRunning() && node.mode() == Mode.NORMAL)
-                        .map(node -> like(step, new Repair(node.id(), options), repairReason)))
+                        .map(node -> like(step, Repair.of(node.id().value()).withKeyspaces(only), repairReason)))
                 .toList();
         doubtful = Optional.empty();
         return steps;

@@ -7,6 +7,7 @@ import io.ringsim.deployment.RingOperation;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Bootstrap;
+import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.Replace;
 import io.ringsim.operation.Request;
 import io.ringsim.ring.Location;
@@ -105,7 +106,7 @@ record NodeHandle(RingHandle ring, RingNode node) implements SimulatedNode {
 
     @Override
     public RunningOperation remove(String dead) {
-        return remove(ring.node(dead).id());
+        return operate(new RemoveNode(ring.node(dead).id()));
     }
 
     @Override
@@ -115,7 +116,7 @@ record NodeHandle(RingHandle ring, RingNode node) implements SimulatedNode {
     }
 
     @Override
-    public RunningOperation drainAndRestart(Duration downtime) {
+    public RunningOperation restart(Duration downtime) {
         if (downtime.isNegative()) {
             throw new IllegalArgumentException(
                     "the downtime must not be negative, but is " + Amounts.duration(downtime));
@@ -189,7 +190,7 @@ record NodeHandle(RingHandle ring, RingNode node) implements SimulatedNode {
     }
 
     @Override
-    public void restart() {
+    public void start() {
         require(!isRunning(), "is already running");
         ring.inject(new Start(id()));
     }

@@ -186,7 +186,7 @@ final class RingHandle implements SimulatedRing {
             throw new IllegalStateException(
                     "clients need a table with rows, but this ring models only sizes; set rows(...)");
         }
-        return run(Workload.on(ring.design().rowTables().get(0).id()).at(level, level));
+        return run(Workload.on(ring.design().rowTables().get(0).id()).withConsistency(level, level));
     }
 
     @Override
@@ -373,7 +373,7 @@ final class RingHandle implements SimulatedRing {
     /** A fault, and the action that ends it after a delay. */
     private record FaultHandle(RingHandle ring, Consumer<Duration> endAfter) implements InjectedFault {
         @Override
-        public void during(Duration duration) {
+        public void lasting(Duration duration) {
             if (duration.isNegative() || duration.isZero()) {
                 throw new IllegalArgumentException(
                         "the duration of a fault must be positive, but is " + Amounts.duration(duration));

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * The implementation of {@link RingBuilder}, which {@link SimulatedRing#of} loads as a service. It collects the keys of a
+ * The implementation of {@link RingBuilder}, which {@link SimulatedRing#ofNodes} loads as a service. It collects the keys of a
  * scenario without a timeline, and starts a {@link ScriptedRun} of that scenario.
  */
 public final class StandaloneBuilder implements RingBuilder {
@@ -27,7 +27,7 @@ public final class StandaloneBuilder implements RingBuilder {
     private final List<String> settings = new ArrayList<>();
     private int nodes = 1;
     private OptionalInt replicationFactor = OptionalInt.empty();
-    private String sizes = "data_per_node: 1GiB, sstables: 8";
+    private String sizes = "data_per_node: 1GiB";
     private Optional<String> rows = Optional.empty();
     private long seed = SeedRun.current().map(run -> run.settings().seed()).orElse(Scenario.DEFAULT_SEED);
 
@@ -41,19 +41,19 @@ public final class StandaloneBuilder implements RingBuilder {
     }
 
     @Override
-    public RingBuilder replicating(int factor) {
+    public RingBuilder replicationFactor(int factor) {
         replicationFactor = OptionalInt.of(factor);
         return this;
     }
 
     @Override
-    public RingBuilder tokens(int perNode) {
+    public RingBuilder numTokens(int perNode) {
         return set(DATACENTER + ".num_tokens", Integer.toString(perNode));
     }
 
     @Override
-    public RingBuilder data(long bytes, int inSSTables) {
-        sizes = "data_per_node: " + bytes + "B, sstables: " + inSSTables;
+    public RingBuilder dataPerNode(String size) {
+        sizes = "data_per_node: " + YamlText.quoted(size);
         return this;
     }
 

@@ -11,7 +11,7 @@ public interface InjectedFault {
      * @param duration the virtual time from now
      * @throws IllegalArgumentException if the duration is not positive, or this kind of fault has no adjustable duration
      */
-    void during(Duration duration);
+    void lasting(Duration duration);
 
     /**
      * Ends the fault now. A crashed node restarts. Does nothing if the fault has already ended.

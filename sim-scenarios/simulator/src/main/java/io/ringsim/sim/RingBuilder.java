@@ -4,7 +4,7 @@ import io.ringsim.ring.Partitioner;
 
 /**
  * A builder for a simple {@link SimulatedRing}: nodes n1, n2, ... spread over racks r1 to r3 of datacenter dc1, and one
- * keyspace {@code ks} with one table {@code t}. Obtain it from {@link SimulatedRing#of}. The defaults and the validation
+ * keyspace {@code ks} with one table {@code t}. Obtain it from {@link SimulatedRing#ofNodes}. The defaults and the validation
  * are those of a scenario file. Each setter changes and returns this builder. Not thread-safe.
  */
 public interface RingBuilder {
@@ -20,18 +20,10 @@ public interface RingBuilder {
      *
      * @param factor at most the number of initial members; the default is 3, or that number if it is smaller
      */
-    RingBuilder replicating(int factor);
+    RingBuilder replicationFactor(int factor);
 
     /** Sets the number of tokens per node ({@code num_tokens}). The default is the profile's: 16 in {@code ringsim}. */
-    RingBuilder tokens(int perNode);
-
-    /**
-     * Generates all tokens from the seed. By default, profile {@code ringsim} and profiles 4.0 and later use Cassandra's
-     * token allocator, or evenly spaced tokens for more than 1,000 initial members.
-     */
-    default RingBuilder randomTokens() {
-        return set("model.token_allocator", "random");
-    }
+    RingBuilder numTokens(int perNode);
 
     /** Sets the partitioner. The default is the profile's: Murmur3 in {@code ringsim}. */
     default RingBuilder partitioner(Partitioner other) {
@@ -42,10 +34,9 @@ public interface RingBuilder {
      * Sets the amount of size-only data on each node. The default is 1 GiB in 8 SSTables. Ignored if {@link #rows} is
      * set.
      *
-     * @param bytes the bytes per node
-     * @param inSSTables the number of SSTables per node
+     * @param size the size with a unit, such as {@code 20GiB}; {@link #start} validates it
      */
-    RingBuilder data(long bytes, int inSSTables);
+    RingBuilder dataPerNode(String size);
 
     /**
      * Makes the table store real rows instead of only sizes. Workloads need real rows.

@@ -5,7 +5,6 @@ import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Cleanup;
 import io.ringsim.operation.Decommission;
-import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.Repair;
 import io.ringsim.operation.RepairOptions;
 import io.ringsim.operation.Request;
@@ -91,35 +90,17 @@ public interface SimulatedNode {
 
     /**
      * Starts a decommission, as {@code nodetool decommission} does. A failed decommission resumes where it stopped.
+     * To force it, pass {@code Decommission.of(name).withForce()} to {@link #operate}.
      *
      * @throws IllegalStateException if the node is not running
      */
     default RunningOperation decommission() {
-        return decommission(false);
-    }
-
-    /**
-     * Starts a decommission, optionally forced.
-     *
-     * @param force whether to leave even if fewer nodes than the replication factor remain
-     * @throws IllegalStateException if the node is not running
-     */
-    default RunningOperation decommission(boolean force) {
-        return operate(new Decommission(id(), force));
+        return operate(new Decommission(id(), false));
     }
 
     /**
      * Starts removing a dead member, as {@code nodetool removenode} does. The operation completes when the member's
      * ranges have been re-replicated.
-     *
-     * @throws IllegalStateException if this node is not running
-     */
-    default RunningOperation remove(NodeId dead) {
-        return operate(new RemoveNode(dead));
-    }
-
-    /**
-     * Starts removing a dead member, as {@link #remove(NodeId)} does.
      *
      * @param dead the name of the member to remove
      * @throws IllegalArgumentException if the ring has no node with that name
@@ -145,14 +126,12 @@ public interface SimulatedNode {
     }
 
     /**
-     * Deletes the data of ranges that the node no longer replicates, as {@code nodetool cleanup} does. Blocks while it
-     * runs the simulation until the cleanup ends.
+     * Starts deleting the data of ranges that the node no longer replicates, as {@code nodetool cleanup} does.
      *
      * @throws IllegalStateException if the node is not running
-     * @throws AssertionError if the cleanup does not complete
      */
-    default void cleanUp() {
-        operate(new Cleanup(id())).await();
+    default RunningOperation cleanup() {
+        return operate(new Cleanup(id()));
     }
 
     /**
@@ -163,7 +142,7 @@ public interface SimulatedNode {
      * @throws IllegalArgumentException if the downtime is negative
      * @throws IllegalStateException if the node is not running
      */
-    RunningOperation drainAndRestart(Duration downtime);
+    RunningOperation restart(Duration downtime);
 
     /**
      * Sends the node any command that has exactly one reply. Returns immediately. The command is not a step of the
@@ -215,5 +194,5 @@ public interface SimulatedNode {
      *
      * @throws IllegalStateException if the node is already running
      */
-    void restart();
+    void start();
 }

@@ -23,7 +23,7 @@ import java.util.function.BooleanSupplier;
  * disks. Time is virtual, and the same seed always produces the same run.
  *
  * <pre>{@code
- * try (var ring = SimulatedRing.of(5).replicating(3).seed(seed).start()) {
+ * try (var ring = SimulatedRing.ofNodes(5).replicationFactor(3).seed(seed).start()) {
  *     ring.add("n6").bootstrap().await();
  *     ring.settle();
  *     ring.expect(Invariant.viewsAgree(), Invariant.replicasHoldTheirRanges());
@@ -49,7 +49,7 @@ public interface SimulatedRing extends AutoCloseable {
      * @param nodes the number of initial members; at least 1
      * @throws IllegalArgumentException if {@code nodes} is less than 1
      */
-    static RingBuilder of(int nodes) {
+    static RingBuilder ofNodes(int nodes) {
         // A scenario refers to this interface through its plug-ins, so this package cannot refer to the runner.
         return ServiceLoader.load(RingBuilder.class, RingBuilder.class.getClassLoader())
                 .findFirst()
@@ -308,7 +308,7 @@ public interface SimulatedRing extends AutoCloseable {
     Simulation simulation();
 
     /**
-     * Finishes the run of a ring from {@link #of}, and releases its simulation. Blocks while it {@linkplain #heal clears
+     * Finishes the run of a ring from {@link #ofNodes}, and releases its simulation. Blocks while it {@linkplain #heal clears
      * the active faults}, lets the running operations end, stops the clients, waits for the ring to settle, and checks all
      * invariants. An operation that was still running may end with any outcome, but must not hang.
      *

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.ExtensionConfigurationException;
  *
  * <pre>{@code
  * static final RingScenario RING =
- *         RingScenario.ofNodes(5).replicating(3).profile("4.1").rows(2_000).seeds(50);
+ *         RingScenario.ofNodes(5).replicationFactor(3).profile("4.1").rows(2_000).seeds(50);
  * }</pre>
  *
  * <p>The settings, their defaults and their validation are those of a scenario file. An invalid setting fails each test
@@ -66,7 +66,7 @@ public final class RingScenario implements Extension {
     public static RingScenario ofNodes(int count) {
         return new RingScenario(
                         Collections.singletonMap("dc1", count), List.of("r1"), OptionalInt.empty(), 3, List.of(), 10)
-                .data("1GiB");
+                .dataPerNode("1GiB");
     }
 
     /**
@@ -107,7 +107,7 @@ public final class RingScenario implements Extension {
     }
 
     /** Sets the number of vnodes, {@code num_tokens}. The default is the profile's. */
-    public RingScenario tokens(int perNode) {
+    public RingScenario numTokens(int perNode) {
         return new RingScenario(datacenters, racks, OptionalInt.of(perNode), replicas, settings, seeds);
     }
 
@@ -117,7 +117,7 @@ public final class RingScenario implements Extension {
      *
      * @param factor the number of replicas in each datacenter
      */
-    public RingScenario replicating(int factor) {
+    public RingScenario replicationFactor(int factor) {
         return new RingScenario(datacenters, racks, tokens, factor, settings, seeds);
     }
 
@@ -133,14 +133,14 @@ public final class RingScenario implements Extension {
     /**
      * Models the table by its size only, in place of {@link #rows}. The default is 1 GiB per node.
      *
-     * @param perNode the size on each node, with a unit, such as {@code 20GiB}
+     * @param size the size on each node, with a unit, such as {@code 20GiB}
      */
-    public RingScenario data(String perNode) {
-        return set(TABLE, "{ data_per_node: " + YamlText.quoted(perNode) + " }");
+    public RingScenario dataPerNode(String size) {
+        return set(TABLE, "{ data_per_node: " + YamlText.quoted(size) + " }");
     }
 
     /**
-     * Fills the table with real rows of 100 bytes, in place of {@link #data}. Clients need rows.
+     * Fills the table with real rows of 100 bytes, in place of {@link #dataPerNode}. Clients need rows.
      *
      * @param count the number of rows in the whole table
      */
@@ -149,7 +149,7 @@ public final class RingScenario implements Extension {
     }
 
     /**
-     * Fills the table with real rows, in place of {@link #data}.
+     * Fills the table with real rows, in place of {@link #dataPerNode}.
      *
      * @param count the number of rows in the whole table
      * @param bytesEach the size of each row's value, in bytes

@@ -267,7 +267,7 @@ public record Workload(
      * @param read the level of all reads
      * @throws IllegalArgumentException if a level is serial, or the read level is ANY
      */
-    public Workload at(ConsistencyLevel write, ConsistencyLevel read) {
+    public Workload withConsistency(ConsistencyLevel write, ConsistencyLevel read) {
         if (write.isSerial() || read.isSerial()) {
             throw new IllegalArgumentException(
                     "plain writes and reads cannot use a serial level; use Mix.adds for conditional writes");
@@ -299,7 +299,7 @@ public record Workload(
      *
      * @param home the name of the datacenter
      */
-    public Workload in(String home) {
+    public Workload withDatacenter(String home) {
         return copy().datacenter(Optional.of(home)).build();
     }
 
@@ -314,7 +314,7 @@ public record Workload(
     }
 
     /** {@return a copy with the given arrival process} */
-    public Workload arriving(Arrivals other) {
+    public Workload withArrivals(Arrivals other) {
         return copy().arrivals(other).build();
     }
 
@@ -323,7 +323,7 @@ public record Workload(
      *
      * @throws IllegalArgumentException if the transport cannot carry the requests
      */
-    public Workload over(Transport other) {
+    public Workload withTransport(Transport other) {
         return copy().transport(other).build();
     }
 

@@ -174,9 +174,9 @@ class OperationsUnderWritesTest {
             if (isWhole || !OF_THE_DEAD.contains(operation)) {
                 Rings.expect(RingInvariants.replicasHoldTheirRanges(ring));
             }
-            members().forEach(node -> repair(node, RepairOptions.ALL));
+            members().forEach(node -> repair(Repair.of(node.id().value())));
             for (var node : members()) {
-                assertThat(repair(node, RepairOptions.ALL.asPreview()))
+                assertThat(repair(Repair.of(node.id().value()).withPreview()))
                         .as("%s, on %s", description, node)
                         .isEqualTo("Repair preview completed: 0 ranges differ");
             }
@@ -189,8 +189,8 @@ class OperationsUnderWritesTest {
                     .toList();
         }
 
-        private String repair(RingNode node, RepairOptions options) {
-            var repair = node.operate(new Repair(node.id(), options));
+        private String repair(Repair request) {
+            var repair = ring.node(request.node()).operate(request);
             ring.runUntil(repair::isDone, HOUR);
             return repair.step();
         }

@@ -159,9 +159,8 @@ class RepairRingTest {
                 ring.runUntil(clients::isDone, Duration.ofMinutes(1));
 
                 repairAll(ring);
-                var preview = RepairOptions.ALL.asPreview();
                 for (var node : ring.nodes()) {
-                    var check = node.operate(new Repair(node.id(), preview));
+                    var check = node.operate(Repair.of(node.id().value()).withPreview());
                     ring.runUntil(check::isDone, HOURS);
                     assertThat(check.step()).isEqualTo("Repair preview completed: 0 ranges differ");
                 }

@@ -202,7 +202,7 @@ public final class SamplePlugins {
                 context.ring().runFor(Duration.ofSeconds(1));
             }
             if (isolates) {
-                context.ring().isolate(node).during(Duration.ofSeconds(30));
+                context.ring().isolate(node).lasting(Duration.ofSeconds(30));
                 return;
             }
             for (int i = 0; i < 2; i++) {

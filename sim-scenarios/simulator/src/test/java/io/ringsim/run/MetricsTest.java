@@ -423,9 +423,9 @@ class MetricsTest {
 
     @Test
     void aJavaTestReadsTheSameMetrics() {
-        try (var ring = SimulatedRing.of(3).replicating(3).start()) {
+        try (var ring = SimulatedRing.ofNodes(3).replicationFactor(3).start()) {
             ring.runFor(Duration.ofSeconds(10));
-            ring.inject("pause", "node: n1").during(Duration.ofSeconds(5));
+            ring.inject("pause", "node: n1").lasting(Duration.ofSeconds(5));
             ring.runFor(Duration.ofSeconds(20));
 
             assertThat(ring.metric("under_replicated")).isEqualTo(5);

@@ -19,9 +19,9 @@ class RingBuilderTest {
 
     @Test
     void aKeyThatIsSetBeforeTheProfileTakesEffect() {
-        var usual = timeOfABootstrap(SimulatedRing.of(3).profile("4.1"));
+        var usual = timeOfABootstrap(SimulatedRing.ofNodes(3).profile("4.1"));
         var delayed = timeOfABootstrap(
-                SimulatedRing.of(3).set("model.ring_delay", "5m").profile("4.1"));
+                SimulatedRing.ofNodes(3).set("model.ring_delay", "5m").profile("4.1"));
 
         assertThat(delayed).isGreaterThan(usual.plusMinutes(4));
     }
@@ -29,13 +29,13 @@ class RingBuilderTest {
     @Test
     void anInvalidSettingIsRejectedWithItsKey() {
         assertThatIllegalArgumentException()
-                .isThrownBy(SimulatedRing.of(3).set("model.ring_dilay", "10s")::start)
+                .isThrownBy(SimulatedRing.ofNodes(3).set("model.ring_dilay", "10s")::start)
                 .withMessageContainingAll("ring_dilay", "did you mean ring_delay?");
         assertThatIllegalArgumentException()
-                .isThrownBy(SimulatedRing.of(3).set("model.ring_delay", "soon")::start)
+                .isThrownBy(SimulatedRing.ofNodes(3).set("model.ring_delay", "soon")::start)
                 .withMessageContaining("model.ring_delay");
         assertThatIllegalArgumentException()
-                .isThrownBy(SimulatedRing.of(3).profile("4.1").set("model.max_streaming_retries", "2")::start)
+                .isThrownBy(SimulatedRing.ofNodes(3).profile("4.1").set("model.max_streaming_retries", "2")::start)
                 .withMessageContaining("max_streaming_retries has no effect");
     }
 
@@ -43,7 +43,10 @@ class RingBuilderTest {
     @ValueSource(strings = {"ringsim", "0.6", "2.1", "5.0"})
     void ringsOfOneOrTwoNodesStartInEachProfile(String profile) {
         for (int nodes = 1; nodes <= 2; nodes++) {
-            try (var ring = SimulatedRing.of(nodes).profile(profile).data(0, 1).start()) {
+            try (var ring = SimulatedRing.ofNodes(nodes)
+                    .profile(profile)
+                    .dataPerNode("0B")
+                    .start()) {
                 assertThat(ring.members()).hasSize(nodes);
             }
         }
@@ -52,8 +55,11 @@ class RingBuilderTest {
     @Test
     void theRingHasTheRequestedTokensAndRacks() {
         var random = Partitioner.named("RandomPartitioner");
-        try (var ring =
-                SimulatedRing.of(4).partitioner(random).randomTokens().tokens(2).start()) {
+        try (var ring = SimulatedRing.ofNodes(4)
+                .partitioner(random)
+                .set("model.token_allocator", "random")
+                .numTokens(2)
+                .start()) {
             var added = ring.add("n5");
 
             assertThat(added.tokens())

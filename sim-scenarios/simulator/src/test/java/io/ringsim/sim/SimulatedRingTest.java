@@ -14,6 +14,7 @@ import io.ringsim.file.ScenarioReader;
 import io.ringsim.history.RunListener;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
+import io.ringsim.operation.Alter;
 import io.ringsim.operation.Join;
 import io.ringsim.run.ScriptedRun;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A ring from {@link SimulatedRing#of} runs a scenario with all checks, as the ring of a {@code @RingTest} does. */
+/** A ring from {@link SimulatedRing#ofNodes} runs a scenario with all checks, as the ring of a {@code @RingTest} does. */
 class SimulatedRingTest {
     private static final String THREE_NODES = """
         ringsim: 1
@@ -31,7 +32,7 @@ class SimulatedRingTest {
         """;
 
     private static RingBuilder small(int nodes) {
-        return SimulatedRing.of(nodes).tokens(4).data(100L << 20, 4);
+        return SimulatedRing.ofNodes(nodes).numTokens(4).dataPerNode("100MiB");
     }
 
     /** Makes a node a replica of ranges whose data it does not have. */
@@ -42,7 +43,7 @@ class SimulatedRingTest {
 
     @Test
     void aFaultIsInjectedByName() {
-        try (var ring = SimulatedRing.of(3).start()) {
+        try (var ring = SimulatedRing.ofNodes(3).start()) {
             assertThatCode(() -> ring.inject("slow-disk", "node: n1, factor: 10"))
                     .doesNotThrowAnyException();
         }
@@ -126,7 +127,7 @@ class SimulatedRingTest {
                 }
             };
             ring.listen((now, event) -> crash.run());
-            ring.node("n2").cleanUp();
+            ring.node("n2").cleanup().await();
             assertThat(rejected).isNotEmpty();
             rejected.clear();
 
@@ -145,14 +146,14 @@ class SimulatedRingTest {
 
     @Test
     void theBuiltInInvariantsAreAssertedAtAnyMoment() {
-        try (var ring = SimulatedRing.of(3).tokens(4).rows(50, 100).start()) {
+        try (var ring = SimulatedRing.ofNodes(3).numTokens(4).rows(50, 100).start()) {
             ring.add("n4").bootstrap().await();
             ring.settle();
             ring.expect(Invariant.viewsAgree(), Invariant.replicasHoldTheirRanges(), Invariant.replicasAgree());
             assertThatThrownBy(() -> ring.expect(Invariant.onlyReplicasHoldData()))
                     .hasMessageContaining("is not a replica");
 
-            ring.nodes().forEach(SimulatedNode::cleanUp);
+            ring.nodes().forEach(node -> node.cleanup().await());
 
             ring.expect(Invariant.onlyReplicasHoldData());
         }
@@ -160,16 +161,29 @@ class SimulatedRingTest {
 
     @Test
     void aNodeThatLostItsDiskReplacesItself() {
-        try (var ring = SimulatedRing.of(4).tokens(4).rows(50, 100).start()) {
+        try (var ring = SimulatedRing.ofNodes(4).numTokens(4).rows(50, 100).start()) {
             var clients = ring.clients(QUORUM);
             var node = ring.node("n2");
             node.crash();
             node.loseDisk();
             ring.runFor(ofMinutes(1));
-            node.restart();
+            node.start();
             node.replace("n2").await();
 
             assertThat(clients.acknowledgedWritesLost()).isZero();
+        }
+    }
+
+    @Test
+    void aNodeRestartsAndTheReplicationIsRaised() {
+        try (var ring = small(4).start()) {
+            ring.node("n2").restart(ofSeconds(10)).await();
+            ring.node("n1").operate(Alter.of("n1", 4).withKeyspace("ks")).await();
+            ring.nodes().forEach(node -> node.repair().await());
+
+            assertThat(ring.node("n2").starts()).isEqualTo(2);
+            assertThat(ring.keyspaces().get(0).replication().replicationFactor())
+                    .isEqualTo(4);
         }
     }
 
@@ -206,7 +220,7 @@ class SimulatedRingTest {
                     ring.inject("bandwidth", "node: n3, rate: 1MiB/s"),
                     ring.inject("loss", "rate: 1%"));
             ring.runFor(ofSeconds(2));
-            faults.forEach(fault -> fault.during(ofSeconds(5)));
+            faults.forEach(fault -> fault.lasting(ofSeconds(5)));
 
             assertThat(ScenarioLock.text(run.scenario(), 1).lines())
                     .filteredOn(line -> line.contains("fault:"))

@@ -43,7 +43,7 @@ class FailedRingTestsTest {
     @Disabled(FIXTURE)
     static class Sized {
         @RegisterExtension
-        static final RingScenario RING = RingScenario.ofNodes(4).tokens(4);
+        static final RingScenario RING = RingScenario.ofNodes(4).numTokens(4);
 
         @RingTest
         void asserts(SimulatedRing ring) {
@@ -89,14 +89,14 @@ class FailedRingTestsTest {
     static class Rows {
         @RegisterExtension
         static final RingScenario RING =
-                RingScenario.ofNodes(4).tokens(4).profile("4.1").rows(200).set("model.ring_delay", "10s");
+                RingScenario.ofNodes(4).numTokens(4).profile("4.1").rows(200).set("model.ring_delay", "10s");
 
         @RingTest
         void grows(SimulatedRing ring) {
             var clients = ring.clients(QUORUM);
             var joining = ring.add("n5").bootstrap();
             joining.awaitPercent(30);
-            ring.partition("n2", "n5").during(ofSeconds(3));
+            ring.partition("n2", "n5").lasting(ofSeconds(3));
             joining.await();
             ring.runFor(ofSeconds(25));
             assertThat(ring.members()).hasSize(5);
@@ -175,7 +175,7 @@ class FailedRingTestsTest {
     @Test
     void aRunThatTestedNothingHasWarnings() {
         var scenario = RingScenario.ofNodes(3)
-                .tokens(1)
+                .numTokens(1)
                 .rows(10)
                 .set("model.stream_sources", "balanced")
                 .set("workload", "{ rate: 2/s, consistency: ALL }")

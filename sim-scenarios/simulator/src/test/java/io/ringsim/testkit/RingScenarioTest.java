@@ -24,14 +24,14 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Tests that must pass, with all invariants. {@link FailedRingTestsTest} has those that must fail. */
 class RingScenarioTest {
     @RegisterExtension
-    static final RingScenario RING = RingScenario.ofNodes(4).tokens(4).seeds(1);
+    static final RingScenario RING = RingScenario.ofNodes(4).numTokens(4).seeds(1);
 
     @RingTest
     void anExpectedFailureCanBeResumed(SimulatedRing ring) {
         var joining = ring.add("n5").bootstrap();
         joining.awaitPercent(30);
         assertThat(joining.bytesReceived()).isBetween(1L, joining.progress().total() - 1);
-        ring.node("n5").crash().during(ofSeconds(5));
+        ring.node("n5").crash().lasting(ofSeconds(5));
         assertThat(joining.awaitFailure()).contains("n5 crashed");
         ring.runFor(ofMinutes(3));
 
@@ -98,8 +98,8 @@ class RingScenarioTest {
 
     @SimulationTest(seeds = 2, failOnFindings = true)
     void aStandaloneRingHasTheSeedOfItsSimulationTest(SimulationSettings settings) {
-        try (var ring = SimulatedRing.of(3).profile("4.1").start()) {
-            ring.node("n2").crash().during(ofSeconds(2));
+        try (var ring = SimulatedRing.ofNodes(3).profile("4.1").start()) {
+            ring.node("n2").crash().lasting(ofSeconds(2));
             ring.runFor(ofSeconds(20));
             ring.add("n4").bootstrap().await();
             ring.settle();
@@ -120,12 +120,12 @@ class RingScenarioTest {
             ring.isolate("n1", "n2");
             ring.runFor(ofSeconds(15));
             ring.heal();
-            ring.node("n3").pause().during(ofSeconds(5));
+            ring.node("n3").pause().lasting(ofSeconds(5));
             ring.node("n1").setClock(ofSeconds(-2));
-            ring.inject("disk-full", "node: n2").during(ofSeconds(4));
+            ring.inject("disk-full", "node: n2").lasting(ofSeconds(4));
             ring.node("n4").crash();
             ring.runFor(ofSeconds(10));
-            ring.node("n4").restart();
+            ring.node("n4").start();
             ring.node("n1").setClock(Duration.ZERO);
 
             assertThat(clients.acknowledgedWritesLost()).isZero();
@@ -137,7 +137,7 @@ class RingScenarioTest {
             ring.add("n5").bootstrap().await();
             ring.settle();
             ring.node("n1").decommission().await();
-            ring.node("n2").crash().during(ofSeconds(10));
+            ring.node("n2").crash().lasting(ofSeconds(10));
 
             assertThat(ring.clients(QUORUM).acknowledgedWritesLost()).isZero();
             assertThatThrownBy(() -> ring.clients(QUORUM)).hasMessageContaining("already been started");
@@ -148,7 +148,7 @@ class RingScenarioTest {
     class WithTheOldestProfile {
         @RegisterExtension
         static final RingScenario OLD =
-                RingScenario.ofNodes(3).profile("0.6").data("100MiB").seeds(1);
+                RingScenario.ofNodes(3).profile("0.6").dataPerNode("100MiB").seeds(1);
 
         @RingTest
         void aJoiningNodeAsksForItsToken(SimulatedRing ring) {
@@ -161,7 +161,7 @@ class RingScenarioTest {
     class WithTwoDatacenters {
         @RegisterExtension
         static final RingScenario WIDE =
-                RING.datacenter("west", 2).racks(2).replicating(2).set("model.ring_delay", "5s");
+                RING.datacenter("west", 2).racks(2).replicationFactor(2).set("model.ring_delay", "5s");
 
         @RingTest
         void theRingHasTheDeclaredShape(SimulatedRing ring) {

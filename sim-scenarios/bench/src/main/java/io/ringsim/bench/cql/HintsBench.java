@@ -89,7 +89,7 @@ public final class HintsBench implements Bench {
             stopped.stop().result().toCompletableFuture().join();
             progress.accept("writing");
             var written = driver.insert(ROWS, IN_FLIGHT, DefaultConsistencyLevel.QUORUM, VALUE_BYTES);
-            stopped.restart().result().toCompletableFuture().join();
+            stopped.start().result().toCompletableFuture().join();
             progress.accept("delivering hints");
             double delivered = ROWS / backlog.awaitSeconds();
             return new BenchResult(

@@ -512,7 +512,7 @@ public final class EmbeddedRing implements AutoCloseable {
     private void restart(NodeId node) throws IOException {
         holdNodeEvents();
         try {
-            var outcome = join(host.node(node.value()).restart().outcome());
+            var outcome = join(host.node(node.value()).start().outcome());
             if (outcome instanceof Operation.Refused) {
                 throw new IllegalStateException(outcome.reason());
             }
@@ -736,7 +736,8 @@ public final class EmbeddedRing implements AutoCloseable {
     }
 
     private void bootstrap(NodeId node, List<Token> tokens) throws IOException {
-        var outcome = run(replyTo -> new RingHost.AddNode(node, layout.locationOf(numberOf(node)), tokens, replyTo));
+        var outcome =
+                run(replyTo -> new RingHost.BootstrapNode(node, layout.locationOf(numberOf(node)), tokens, replyTo));
         if (!(outcome instanceof Operation.Completed)) {
             // Its pending ranges would otherwise count against the consistency level of writes for a minute.
             join(host.node(node.value()).cancelJoin().outcome());

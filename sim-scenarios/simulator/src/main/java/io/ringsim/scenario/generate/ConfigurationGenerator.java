@@ -259,7 +259,7 @@ public final class ConfigurationGenerator {
         return withWorkloads(scenario, workload -> {
             var levels = random.pick(
                     hasLocalReplicas && scenario.ring().datacenters().size() > 1 ? LOCAL_LEVELS : LEVELS);
-            return workload.at(levels.get(0), levels.get(1));
+            return workload.withConsistency(levels.get(0), levels.get(1));
         });
     }
 

@@ -145,7 +145,7 @@ final class Replay {
         log.addAction(action.kind() == Kind.COUNT_ROWS ? countRows(action) : action);
         switch (action.kind()) {
             case JOIN -> join(action);
-            case START -> run.ring().node(node).restart();
+            case START -> run.ring().node(node).start();
             case SIGKILL -> kill(node);
             case SIGTERM -> terminate(node);
             case SIGSTOP -> run.ring().node(node).pause();
@@ -166,7 +166,7 @@ final class Replay {
         var node = action.node();
         if (log.ring().find(new NodeId(node)).isPresent()) {
             kill(node); // a node whose join has failed exits only in Cassandra
-            run.ring().node(node).restart();
+            run.ring().node(node).start();
         } else if (action.detail().isEmpty()) {
             var first = run.scenario().ring().datacenters().get(0).name();
             run.inject("do: bootstrap, node: " + node + ", dc: " + first);
