@@ -45,6 +45,19 @@ class StatementStepsTest {
         return new RingRunner(parts -> new BuggySubsystems(bug, parts)).run(parse(WRITES), 1, RunListener.SILENT);
     }
 
+    @Test
+    void rowsMayReturnAfterATruncationIfASnapshotIsLoaded() {
+        var scenario = parse(WRITES + """
+              - { after: previous, do: snapshot, node: n1, tag: monday }
+              - { after: previous, do: truncate, table: t, node: n3 }
+              - { after: previous, do: load-snapshot, node: n1, tag: monday }
+              - { after: previous, do: read, table: t, node: n1 }
+            """);
+
+        assertThat(new RingRunner().run(scenario, 1, RunListener.SILENT).reason())
+                .isEmpty();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"ringsim", "4.1"})
     void schemaChangesAndALostDiskWorkAndReplay(String profile) {

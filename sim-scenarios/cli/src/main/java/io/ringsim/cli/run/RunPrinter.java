@@ -81,7 +81,9 @@ final class RunPrinter {
 
         result.clients().ifPresent(clients -> text.append(ClientTable.of(clients)));
         resources(result.resources(), text);
-        RunWarnings.besidesAnswer(result).forEach(warning -> text.append("Warning: " + warning + "\n\n"));
+        var warnings = RunWarnings.besidesAnswer(result);
+        warnings.forEach(warning -> text.append("Warning: " + warning + "\n"));
+        text.append(warnings.isEmpty() ? "" : "\n");
         text.append(CheckTables.ofRun(result, isVerbose, shell.terminal()));
         Answer.caveat(result).ifPresent(caveat -> text.append(caveat).append('\n'));
         text.append("Virtual time ").append(Amounts.duration(result.virtualTime()));

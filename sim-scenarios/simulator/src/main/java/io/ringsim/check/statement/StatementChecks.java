@@ -18,6 +18,7 @@ import io.ringsim.hardware.RowsNodeDisk;
 import io.ringsim.history.RequestCounts;
 import io.ringsim.history.RunHistory;
 import io.ringsim.history.StatementAttempt;
+import io.ringsim.operation.LoadSnapshot;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Statement;
@@ -239,9 +240,29 @@ public final class StatementChecks {
         for (var attempt : attempts) {
             tables.computeIfAbsent(
                     attempt.table().id(),
-                    table -> new TableHistory(table, attempts, settled.orElse(ring.now()), this::mayMiss));
+                    table -> new TableHistory(
+                            table,
+                            attempts,
+                            settled.orElse(ring.now()),
+                            this::mayMiss,
+                            (from, until) -> isRestored(table, from, until)));
         }
         return tables;
+    }
+
+    private boolean isRestored(TableId table, Duration from, Duration until) {
+        for (var operation : history.operations()) {
+            boolean loadsTable = operation
+                    .request(LoadSnapshot.class)
+                    .filter(load -> load.scope().includes(table))
+                    .isPresent();
+            boolean overlaps = operation.started().compareTo(until) <= 0
+                    && operation.ended().orElse(until).compareTo(from) >= 0;
+            if (loadsTable && overlaps) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private Optional<Exemption> mayMiss(StatementAttempt mutation, StatementAttempt read) {

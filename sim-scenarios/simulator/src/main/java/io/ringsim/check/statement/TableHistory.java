@@ -24,6 +24,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -43,18 +44,22 @@ final class TableHistory {
     private final SortedMap<Integer, List<StatementAttempt>> mutations = new TreeMap<>();
     private final Duration settled;
     private final BiFunction<StatementAttempt, StatementAttempt, Optional<Exemption>> mayMiss;
+    private final BiPredicate<Duration, Duration> isRestoredBetween;
 
     /**
      * Selects the requests to a table.
      *
      * @param settled the time from which no request of unknown outcome takes effect
      * @param mayMiss returns why a read, its second argument, may miss an acknowledged write or delete
+     * @param isRestoredBetween whether a snapshot of the table was being loaded at some point between two times
      */
     TableHistory(
             TableId table,
             List<StatementAttempt> all,
             Duration settled,
-            BiFunction<StatementAttempt, StatementAttempt, Optional<Exemption>> mayMiss) {
+            BiFunction<StatementAttempt, StatementAttempt, Optional<Exemption>> mayMiss,
+            BiPredicate<Duration, Duration> isRestoredBetween) {
+        this.isRestoredBetween = isRestoredBetween;
         this.name = table.toString();
         this.calls = all.stream()
                 .filter(call -> call.table().id().equals(table))
@@ -220,12 +225,13 @@ final class TableHistory {
         return mutation.isPossible() || isOvertaken;
     }
 
-    /** Returns a DROP or TRUNCATE that certainly came between a write and a read. */
+    /** Returns a DROP or TRUNCATE that certainly came between a write and a read, and that no restore has undone. */
     private Optional<StatementAttempt> clearedBy(StatementAttempt write, StatementAttempt read) {
         return Stream.concat(acknowledged(Kind.DROP), acknowledged(Kind.TRUNCATE))
                 .filter(clear -> write.kind() == Kind.WRITE
                         && isBefore(deadline(write), clear.start())
-                        && isBefore(clear.end(), read.start()))
+                        && isBefore(clear.end(), read.start())
+                        && !isRestoredBetween.test(clear.start(), read.end()))
                 .findFirst();
     }
 

@@ -83,7 +83,8 @@ class TableHistoryTest {
                 calls.get(calls.size() - 1).start().minusSeconds(1),
                 (write, read) -> excused.contains(read)
                         ? Optional.of(Rule.LOST_DISK.because("n2 lost its disk"))
-                        : Optional.empty());
+                        : Optional.empty(),
+                (from, until) -> false);
     }
 
     private List<String> lost() {
