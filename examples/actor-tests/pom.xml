@@ -5,7 +5,7 @@
   <groupId>com.example</groupId>
   <artifactId>actor-tests</artifactId>
   <version>1.0-SNAPSHOT</version>
-  <description>Tests Akka actors under virtual time, with ringsim-runtime.</description>
+  <description>Tests Akka actors and a sharded cluster under virtual time, with ringsim-runtime.</description>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
@@ -19,6 +19,17 @@
       <artifactId>akka-actor-typed_2.13</artifactId>
       <version>${akka.release}</version>
     </dependency>
+    <!-- Only the tests of a cluster need the next two. -->
+    <dependency>
+      <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-cluster-sharding-typed_2.13</artifactId>
+      <version>${akka.release}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-serialization-jackson_2.13</artifactId>
+      <version>${akka.release}</version>
+    </dependency>
     <dependency>
       <groupId>io.ringsim</groupId>
       <artifactId>ringsim-runtime</artifactId>
@@ -28,6 +39,13 @@
     <dependency>
       <groupId>io.ringsim</groupId>
       <artifactId>ringsim-agent</artifactId>
+      <version>0.1.0</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- Only CacheRingTest needs this. -->
+      <groupId>io.ringsim</groupId>
+      <artifactId>ringsim-gossip</artifactId>
       <version>0.1.0</version>
       <scope>test</scope>
     </dependency>

@@ -5,7 +5,7 @@
   <groupId>com.example</groupId>
   <artifactId>scenario-tests</artifactId>
   <version>1.0-SNAPSHOT</version>
-  <description>Tests topology changes on a simulated ring, with ringsim-simulator.</description>
+  <description>Tests topology changes on a simulated ring, and builds a jar with two plug-ins.</description>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
@@ -13,11 +13,12 @@
   </properties>
 
   <dependencies>
+    <!-- The plug-ins in src/main need this scope. Without them, use the scope test. -->
     <dependency>
       <groupId>io.ringsim</groupId>
       <artifactId>ringsim-simulator</artifactId>
       <version>0.1.0</version>
-      <scope>test</scope>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <!-- Stands for the dependencies of your application. RingSim does not need it. -->
@@ -40,6 +41,7 @@
   </dependencies>
 
   <build>
+    <finalName>plugins</finalName>
     <plugins>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>

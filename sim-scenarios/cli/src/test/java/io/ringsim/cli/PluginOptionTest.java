@@ -8,9 +8,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Uses the jar of {@code examples/plugins}, whose classes are not on the class path. */
+/** Uses the jar of {@code examples/scenario-tests}, whose classes are not on the class path. */
 class PluginOptionTest {
-    private static final Path EXAMPLE = Path.of(System.getProperty("ringsim.root", "../.."), "examples/plugins");
+    private static final Path EXAMPLE = Path.of(System.getProperty("ringsim.root", "../.."), "examples/scenario-tests");
     private static final String SCENARIO =
             EXAMPLE.resolve("scenarios/short-partition.yaml").toString();
 
