@@ -16,7 +16,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [tests, akka, examples, chaos, hosts, recipes, store]
+        part: [tests, akka, examples, chaos, hosts, recipes, store, site]
         java: [17, 25]
     steps:
       - uses: actions/checkout@v5
