@@ -333,6 +333,13 @@ public final class RunningRing implements AutoCloseable {
         return node(id).lastDiskLoss().isPresent() && node(id).disk().stage() != NodeRecord.Stage.COMPLETED;
     }
 
+    /** Returns whether a node has restarted without the disk that it had as a member, and waits to be replaced. */
+    public boolean isMemberWithEmptyDisk(NodeId id) {
+        return find(id).filter(node -> node.isRunning() && node.mode() == Mode.STARTING && node.ownsTokens())
+                        .isPresent()
+                && hasLostDisk(id);
+    }
+
     /**
      * Reports the content of all current and future disks to an observer.
      *

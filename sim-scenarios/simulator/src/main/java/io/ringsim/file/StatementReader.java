@@ -88,8 +88,8 @@ final class StatementReader {
                 Objects.requireNonNullElse(parts.group(1), known.keyspaceNames().get(0)), parts.group(2));
         if (known.isTable(table)) {
             throw new MalformedText(
-                    "the checks of " + table + " rely on the table as keyspaces: declares it",
-                    "create another table with do: create; to read or write one key, add key:");
+                    "this step cannot use " + table + ", because that table is declared in keyspaces",
+                    "use a table from a step with do: create; only a read or write with key: can use a declared table");
         }
         return table;
     }

@@ -21,6 +21,7 @@ import io.ringsim.verdict.ViolationKind;
 import io.ringsim.workload.History;
 import io.ringsim.workload.RunningWorkload;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -247,7 +248,18 @@ final class RunVerdict {
                 Optional.empty(),
                 List.of(),
                 parts.log.deviations(),
-                parts.log.effects().conclude());
+                warnings());
+    }
+
+    private List<String> warnings() {
+        var warnings = new ArrayList<>(parts.log.effects().conclude());
+        for (var node : ring.nodes()) {
+            if (ring.isMemberWithEmptyDisk(node.id())) {
+                warnings.add(node.id() + " has restarted with an empty disk, and stays down because it cannot rejoin;"
+                        + " add the step { do: replace, dead: " + node.id() + " }");
+            }
+        }
+        return warnings;
     }
 
     private Optional<Failure> firstFailure(List<RunResult.ExpectationRun> expectations) {

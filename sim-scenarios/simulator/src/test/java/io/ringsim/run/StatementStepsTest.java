@@ -45,6 +45,20 @@ class StatementStepsTest {
         return new RingRunner(parts -> new BuggySubsystems(bug, parts)).run(parse(WRITES), 1, RunListener.SILENT);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"ringsim", "4.1"})
+    void aMemberThatRestartsWithAnEmptyDiskIsNotNormalAndTheRunSaysWhy(String profile) {
+        var scenario = parse(RING + """
+            timeline: [{ at: 10s, fault: lose-disk, node: n2, restart_after: 20s }, { at: 1m, do: wait }]
+            expect: [{ node: n2, state: NORMAL }]
+            """, "profile=\"" + profile + "\"");
+
+        var run = new RingRunner().run(scenario, 1, RunListener.SILENT);
+
+        assertThat(run.reason()).contains("has restarted with an empty disk");
+        assertThat(run.warnings()).singleElement().asString().contains("{ do: replace, dead: n2 }");
+    }
+
     @Test
     void rowsMayReturnAfterATruncationIfASnapshotIsLoaded() {
         var scenario = parse(WRITES + """

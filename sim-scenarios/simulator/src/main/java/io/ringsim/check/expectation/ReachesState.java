@@ -76,6 +76,9 @@ public record ReachesState(NodeId node, NodeState state, Optional<Duration> with
                             "the node has been " + last.mode() + " since " + TimeLimits.format(last.at()))
                     .since(within.filter(late -> late.compareTo(run.ring().now()) < 0));
         }
+        if (run.ring().isMemberWithEmptyDisk(node)) {
+            return new Finding(name, false, isOpen, "the node has restarted with an empty disk, and cannot rejoin");
+        }
         boolean isInTime = !TimeLimits.isLate(last.at(), within);
         var detail = isInTime
                 ? "since " + TimeLimits.format(last.at())
