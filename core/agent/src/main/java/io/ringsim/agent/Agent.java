@@ -20,7 +20,8 @@ public final class Agent {
 
     /** Installs the agent in a running JVM, and also instruments the project's classes that are already loaded. */
     public static void agentmain(String arguments, Instrumentation instrumentation) {
-        install(arguments, instrumentation, true);
+        // An executable jar need not allow retransformation: its agent starts before its main class is loaded.
+        install(arguments, instrumentation, instrumentation.isRetransformClassesSupported());
     }
 
     private static void install(String arguments, Instrumentation instrumentation, boolean isLate) {
