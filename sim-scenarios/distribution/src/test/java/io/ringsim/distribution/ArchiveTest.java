@@ -145,7 +145,8 @@ class ArchiveTest {
             until ls ../cache/ringsim | grep 'jsa$'; do sleep 1; done
             ./ringsim version | grep 'cli.Commands source'
             RINGSIM_CDS=off ./ringsim version | grep 'cli.Commands source'
-            """)).containsSubsequence("source: file:", "passed\n0\n", "source: shared objects file", "source: file:");
+            """))
+                .containsSubsequence("source: file:", "passed\n0\n", "source: shared objects file", "source: file:");
     }
 
     @Test
