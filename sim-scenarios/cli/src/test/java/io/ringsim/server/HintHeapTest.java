@@ -6,7 +6,6 @@ import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
-import io.ringsim.runtime.TestTier;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -19,15 +18,16 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs three {@code ringsim node} processes with small heaps, of which one misses several times the heap in writes. */
+/** Runs three {@code ringsim node} processes with small heaps, of which one misses ten times the heap in writes. */
 @Tag("processes")
+@Tag("nightly")
 @ExtendWith(HostLogs.class)
 class HintHeapTest {
     private static final int HEAP_MIB = 128;
     private static final int MEMTABLE_MIB = 8;
     private static final int ROW_BYTES = 256 << 10;
     private static final int ROWS_PER_HEAP = (HEAP_MIB << 20) / ROW_BYTES;
-    private static final int ROWS = TestTier.choose(4, 10) * ROWS_PER_HEAP;
+    private static final int ROWS = 10 * ROWS_PER_HEAP;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;

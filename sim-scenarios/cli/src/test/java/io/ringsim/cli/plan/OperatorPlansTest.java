@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks plans against the questions of real operators, and against what their clusters did. */
-@Tag("full")
+@Tag("nightly")
 class OperatorPlansTest {
     private static final double GIB = 1 << 30;
     private static final String SIX = " --ring @troubles/six.txt --replication NetworkTopologyStrategy:3";
