@@ -54,6 +54,13 @@ public final class Coverage {
         return new Coverage(List.copyOf(common));
     }
 
+    /** Returns the token ranges that are in this coverage or in the other. */
+    public Coverage union(Coverage other) {
+        var both = new ArrayList<>(ranges);
+        both.addAll(other.ranges);
+        return of(both);
+    }
+
     /** Returns the token ranges of this coverage that are not in the other. */
     public Coverage minus(Coverage other) {
         var gaps = new ArrayList<TokenRange>();

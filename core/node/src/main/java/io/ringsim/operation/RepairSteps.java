@@ -2,6 +2,7 @@ package io.ringsim.operation;
 
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
+import io.ringsim.data.Amounts;
 import io.ringsim.data.MerkleTree;
 import io.ringsim.data.TableId;
 import io.ringsim.operation.Operation.Cancel;
@@ -22,7 +23,6 @@ import io.ringsim.ring.movement.Transfer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -107,7 +107,7 @@ final class RepairSteps {
                     .repairs()
                     .tell(new Repairs.SendRequest(replica, sequence, id -> new Validate(id, ranges), steps.self()));
         }
-        return awaiting(now, new TreeSet<>(groups.get(0)), next, responses -> {
+        return awaiting(now, groups.get(0), next, responses -> {
             treesByReplica.putAll(responses.trees());
             return validate(responses.now(), session, groups.subList(1, groups.size()), treesByReplica, next);
         });
@@ -117,12 +117,12 @@ final class RepairSteps {
     private record Responses(RingKnowledge now, SortedMap<NodeId, Trees> trees) {}
 
     /**
-     * Waits for a response from each of the replicas, then continues with {@code next}. If a replica of the session
+     * Waits for one response for each entry of {@code pending}, then continues with {@code next}. If a replica of the session
      * fails, continues with {@code after} instead.
      */
     private Behavior<Command> awaiting(
             RingKnowledge now,
-            SortedSet<NodeId> pending,
+            List<NodeId> pending,
             Function<RingKnowledge, Behavior<Command>> after,
             Function<Responses, Behavior<Command>> next) {
         return awaiting(new Responses(now, new TreeMap<>()), pending, after, next);
@@ -130,7 +130,7 @@ final class RepairSteps {
 
     private Behavior<Command> awaiting(
             Responses responses,
-            SortedSet<NodeId> pending,
+            List<NodeId> pending,
             Function<RingKnowledge, Behavior<Command>> after,
             Function<Responses, Behavior<Command>> next) {
         if (pending.isEmpty()) {
@@ -147,7 +147,7 @@ final class RepairSteps {
                     if (answered.response() instanceof Trees trees) {
                         responses.trees().put(answered.replica(), trees);
                     }
-                    var rest = new TreeSet<>(pending);
+                    var rest = new ArrayList<>(pending);
                     rest.remove(answered.replica());
                     return awaiting(responses, rest, after, next);
                 })
@@ -193,35 +193,31 @@ final class RepairSteps {
             for (int j = i + 1; j < replicas.size(); j++) {
                 var differing = differing(treesByReplica, replicas.get(i), replicas.get(j));
                 if (!differing.isEmpty()) {
-                    steps.report(replicas.get(i) + " and " + replicas.get(j) + " differ in " + differing.size()
-                            + " ranges of keyspace " + session.keyspace());
+                    steps.report(replicas.get(i) + " and " + replicas.get(j) + " differ in "
+                            + Amounts.count(differing.size(), "range") + " of keyspace " + session.keyspace());
                     Probe.REPAIR_MISMATCH.reach();
                     mismatchedRanges += differing.size();
                     exchanges.add(bothWays(session.keyspace(), differing, replicas.get(i), replicas.get(j)));
                 }
             }
         }
-        return request.options().isPreview() ? next.apply(now) : exchange(now, exchanges, next);
+        return request.options().isPreview() ? next.apply(now) : sync(now, exchanges, next);
     }
 
-    /** Syncs one pair at a time, so that later pairs include the data that earlier pairs exchanged. */
-    private Behavior<Command> exchange(
+    /** Syncs all pairs concurrently, as {@code RepairJob#executeTasks} does. The first replica of a pair runs its plan. */
+    private Behavior<Command> sync(
             RingKnowledge now, List<List<Transfer>> exchanges, Function<RingKnowledge, Behavior<Command>> next) {
-        if (exchanges.isEmpty()) {
-            return next.apply(now);
-        }
-        var transfers = exchanges.get(0);
-        var first = transfers.get(0).from();
+        var pending = new ArrayList<NodeId>();
         sequence++;
-        operation
-                .repairs()
-                .tell(new Repairs.SendRequest(
-                        first, sequence, id -> new Sync(id, request.options(), transfers), steps.self()));
-        return awaiting(
-                now,
-                new TreeSet<>(List.of(first)),
-                next,
-                responses -> exchange(responses.now(), exchanges.subList(1, exchanges.size()), next));
+        for (var transfers : exchanges) {
+            var first = transfers.get(0).from();
+            pending.add(first);
+            operation
+                    .repairs()
+                    .tell(new Repairs.SendRequest(
+                            first, sequence, id -> new Sync(id, request.options(), transfers), steps.self()));
+        }
+        return awaiting(now, pending, next, responses -> next.apply(responses.now()));
     }
 
     private static List<Transfer> bothWays(String keyspace, List<TokenRange> ranges, NodeId one, NodeId other) {

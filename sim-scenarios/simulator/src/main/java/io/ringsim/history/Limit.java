@@ -44,7 +44,7 @@ public record Limit(Kind kind, NodeId node, long bytesPerSecond, Duration time) 
         RING_DELAY("ring delay", "lower", "model.ring_delay"),
         JOIN_DELAYS(
                 "ring delay and waits for gossip to settle", "lower", "model.ring_delay and model.gossip_settle_wait"),
-        REPLACE_DELAY("replace delay", "lower", "model.replace_delay"),
+        REPLACE_DELAY("replace delay and ring delay", "lower", "model.replace_delay and model.ring_delay"),
         FIXED_DELAY("fixed wait of the protocol", "", ""),
         DOWNTIME("drain, downtime and start-up of %s", "lower", "the key down: of the step"),
         COORDINATION("waiting for other nodes or the disk", "", "");

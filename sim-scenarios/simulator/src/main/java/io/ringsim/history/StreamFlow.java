@@ -8,6 +8,7 @@ import io.ringsim.metric.Measurements;
 import io.ringsim.metric.Period;
 import io.ringsim.spi.RangeStreamer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -31,6 +32,11 @@ final class StreamFlow {
 
     /** Resources that were in use for at least this fraction of the time of the busiest count as equally busy. */
     private static final double TIE = 0.9;
+
+    private static final List<Kind> LIMITS_OF_SECTIONS =
+            List.of(Kind.THROTTLE, Kind.INTER_DC_THROTTLE, Kind.REWRITING_CORE);
+    private static final List<Kind> LIMITS_OF_ENTIRE_SSTABLES =
+            List.of(Kind.ENTIRE_THROTTLE, Kind.ENTIRE_INTER_DC_THROTTLE);
 
     private final RunningRing ring;
     private final LoadLog load;
@@ -234,8 +240,27 @@ final class StreamFlow {
         });
         // The utilization by all work includes this flow, so it explains only what nothing else does.
         var specific = List.copyOf(busy.headMap(Kind.BUSY_DISK).values());
+        if (specific.isEmpty()) {
+            specific = alternating(seconds, duration);
+        }
         busy.put(Kind.SESSION_OVERHEAD, new Limit(Kind.SESSION_OVERHEAD, receiver.id(), 0, Duration.ZERO));
         return specific.isEmpty() ? List.of(busy.firstEntry().getValue()) : specific;
+    }
+
+    /** Returns the limit of the entire SSTables and that of the others, if they explain the duration together. */
+    private static List<Limit> alternating(Map<Limit, Double> seconds, double duration) {
+        var limits = new ArrayList<Limit>();
+        double sum = 0;
+        for (var kinds : List.of(LIMITS_OF_SECTIONS, LIMITS_OF_ENTIRE_SSTABLES)) {
+            var busiest = seconds.entrySet().stream()
+                    .filter(entry -> kinds.contains(entry.getKey().kind()))
+                    .max(Map.Entry.comparingByValue());
+            if (busiest.isPresent()) {
+                limits.add(busiest.get().getKey());
+                sum += busiest.get().getValue();
+            }
+        }
+        return sum >= BUSY_MIN * duration ? limits : List.of();
     }
 
     /** Returns the seconds for which this flow has used a resource of another flow. A link is shared between its datacenters. */

@@ -156,11 +156,16 @@ public final class Answer {
         return total + " for " + names(parts);
     }
 
-    private static String unfinished(List<OperationRun> all) {
+    private String unfinished(List<OperationRun> all) {
         var first = all.get(0);
+        boolean wasRepeated = run.operations().stream()
+                .filter(later -> later.operation().equals(first.operation())
+                        && later.node().equals(first.node()))
+                .anyMatch(later -> isCompleted(later) && later.started().compareTo(first.ended()) >= 0);
         return title(List.of(first)) + " " + RunJson.word(first.outcome()) + " after " + Amounts.duration(length(first))
                 + ": " + first.reason()
-                + (all.size() > 1 ? " (and " + (all.size() - 1) + " more, " + busyTime(all) + " in all)" : "");
+                + (all.size() > 1 ? " (and " + (all.size() - 1) + " more, " + busyTime(all) + " in all)" : "")
+                + (wasRepeated ? "; a later attempt on " + first.node() + " completed" : "");
     }
 
     private String moved() {
@@ -307,7 +312,7 @@ public final class Answer {
         Risk risk = run.risk().get();
         var causes = new StringJoiner("; ");
         if (!risk.down().isEmpty()) {
-            causes.add(names(risk.down()) + " down");
+            causes.add(names(risk.down()) + (risk.down().size() == 1 ? " down" : " down at some point"));
         }
         if (!risk.withoutData().isEmpty()) {
             causes.add(names(risk.withoutData()) + " without data until a repair or rebuild");

@@ -3,6 +3,7 @@ package io.ringsim.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.ringsim.check.expectation.ScenarioMetrics;
 import io.ringsim.file.ScenarioReader;
@@ -397,6 +398,25 @@ class MetricsTest {
                 .contains("(lower model.ring_delay and model.gossip_settle_wait)", "raise model.compaction_throughput");
     }
 
+    @ParameterizedTest
+    @CsvSource({"STCS", "LCS"})
+    void aRepairStreamsANewReplicaOnceFromEachOtherAndCompactionFreesTheDuplicates(String compaction) {
+        var result = passed(
+                "profile=\"5.0\"",
+                "keyspaces.app.replication.dc1=2",
+                "keyspaces.app.tables.events={ data_per_node: 30GiB, compaction: " + compaction + " }",
+                """
+                timeline=[
+                  { at: 1s, do: alter, node: n1, keyspace: app, dc: dc1, replication_factor: 3 },
+                  { after: previous, do: repair, node: all, primary_range: true }]""");
+
+        double initial = 4 * 30.0 * (1 << 30);
+        assertThat(value(result, "streamed_bytes")).isCloseTo(initial, withinPercentage(3));
+        assertThat(result.nodes().stream().mapToLong(RunResult.NodeRun::load).sum() / initial)
+                .isBetween(1.5, 1.8);
+        assertThat(answer(result)).contains("throttle").doesNotContain("round trips");
+    }
+
     @Test
     void theStepsThatARetryAddsSaySo() {
         var result = passed("profile=\"5.0\"", """
@@ -407,7 +427,8 @@ class MetricsTest {
         assertThat(result.deviations())
                 .map(Deviation::label)
                 .containsExactly("decommission n4", "repair n1", "repair n2", "repair n3");
-        assertThat(answer(result)).contains("RingSim added 3 x repair, because a step with retry");
+        assertThat(answer(result))
+                .contains("RingSim added 3 x repair, because a step with retry", "a later attempt on n4 completed");
     }
 
     @Tag("full")

@@ -1,6 +1,7 @@
 package io.ringsim.storage.sized;
 
 import io.ringsim.storage.sized.SizedSSTable.Origin;
+import io.ringsim.storage.sized.SizedSSTable.Source;
 import io.ringsim.storage.table.SizeTiered;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,7 +10,8 @@ import java.util.Set;
 
 /**
  * Chooses the compactions that streamed SSTables cause in a size-only table. STCS merges buckets of similar size
- * ({@code SizeTieredCompactionStrategy#getBuckets}). The other strategies rewrite each streamed SSTable once.
+ * ({@code SizeTieredCompactionStrategy#getBuckets}). The other strategies rewrite each streamed SSTable once, and
+ * then drop the {@link Duplicates} among them.
  *
  * <p>The initial SSTables of a table join a bucket only if there are at most three. More of them stand for several
  * tiers, which need no compaction. A compacted SSTable is streamed as one file for each of its inputs.
@@ -19,18 +21,24 @@ final class CompactionPlan {
 
     private final SizedTable table;
     private final Compaction strategy;
+    private final Set<Source> incoming;
 
     /** The SSTables that are not being compacted, in groups of which each needs a compaction. */
     private final List<List<SizedFile>> buckets = new ArrayList<>();
 
     private final List<SizedFile> running = new ArrayList<>();
 
+    /** Whether all streamed SSTables are rewritten, so that only their duplicates remain to be dropped. */
+    private boolean mayHaveDuplicates;
+
     /**
      * Creates the plan.
      *
      * @param busy the names of the files that are being compacted
+     * @param incoming the sources that may still deliver SSTables
      */
-    CompactionPlan(SizedTable table, Compaction strategy, Set<String> busy) {
+    CompactionPlan(SizedTable table, Compaction strategy, Set<String> busy, Set<Source> incoming) {
+        this.incoming = incoming;
         this.table = table;
         this.strategy = strategy;
         var idle = new ArrayList<SizedFile>();
@@ -48,6 +56,7 @@ final class CompactionPlan {
             buckets.add(idle);
         }
         dropSmallBuckets();
+        mayHaveDuplicates = !isTiered() && buckets.isEmpty() && running.isEmpty();
     }
 
     private void dropSmallBuckets() {
@@ -84,10 +93,29 @@ final class CompactionPlan {
                 running.addAll(started);
                 started.clear();
                 dropSmallBuckets();
-                return Optional.of(new Rewrite(inputs, bytes, isTiered(), SizedSSTable::compacted));
+                var duplicates = new Duplicates(table, isTiered() ? inputs : List.of(), incoming);
+                return Optional.of(rewrite(inputs, duplicates));
             }
         }
-        return Optional.empty();
+        return mayHaveDuplicates ? dropDuplicates().filter(rewrite -> rewrite.bytes() <= space) : Optional.empty();
+    }
+
+    private Optional<Rewrite> dropDuplicates() {
+        mayHaveDuplicates = false;
+        var duplicates = new Duplicates(table, table.sstables(), incoming);
+        var inputs = table.sstables().stream()
+                .filter(sstable -> !duplicates.removeFrom(sstable).equals(sstable))
+                .toList();
+        return inputs.isEmpty() ? Optional.empty() : Optional.of(rewrite(inputs, duplicates));
+    }
+
+    private Rewrite rewrite(List<SizedSSTable> inputs, Duplicates duplicates) {
+        var outputs = new SizedFile(inputs.stream().map(duplicates::removeFrom).toList());
+        return new Rewrite(
+                inputs,
+                outputs.bytes(),
+                isTiered(),
+                input -> duplicates.removeFrom(input).compacted());
     }
 
     /** Returns the SSTables that are being compacted or wait for it. */

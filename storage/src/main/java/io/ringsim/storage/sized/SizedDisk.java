@@ -11,6 +11,7 @@ import io.ringsim.storage.DiskFaults;
 import io.ringsim.storage.ReceiveId;
 import io.ringsim.storage.disk.DiskQueue;
 import io.ringsim.storage.sized.SizedSSTable.Origin;
+import io.ringsim.storage.sized.SizedSSTable.Source;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -301,7 +302,12 @@ public final class SizedDisk {
 
     private CompactionPlan planOf(TableId table) {
         return plans.computeIfAbsent(
-                table, any -> new CompactionPlan(store.table(table), strategies.apply(table), rewrites.files(table)));
+                table,
+                any -> new CompactionPlan(
+                        store.table(table),
+                        strategies.apply(table),
+                        rewrites.files(table),
+                        temporaries.sources(table)));
     }
 
     /** Brings the backlogs up to date, and notifies the pacer. */
@@ -376,9 +382,11 @@ public final class SizedDisk {
     int commit(ReceiveId id) {
         var files = temporaries.remove(id);
         var sstables = new ArrayList<>(store.table(id.table()).sstables());
+        var source = Optional.of(Source.of(id));
         for (var file : files) {
             var name = freshName(id.table());
-            sstables.add(new SizedSSTable(id.table(), name, file.bytes(), file.coverage(), name, Origin.STREAMED));
+            sstables.add(
+                    new SizedSSTable(id.table(), name, file.bytes(), file.coverage(), name, Origin.STREAMED, source));
         }
         backlogs.putIfAbsent(id.table(), Backlog.NONE);
         replace(id.table(), sstables);

@@ -1,15 +1,19 @@
 package io.ringsim.storage.sized;
 
+import io.ringsim.data.TableId;
 import io.ringsim.ring.NodeId;
 import io.ringsim.storage.Coverage;
 import io.ringsim.storage.ReceiveId;
+import io.ringsim.storage.sized.SizedSSTable.Source;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The incoming files of a size-only store. They occupy disk space, but are not visible to reads. */
 final class SizedIncomingFiles {
@@ -54,6 +58,14 @@ final class SizedIncomingFiles {
     long outstanding() {
         return Math.max(
                 0, announced.values().stream().mapToLong(Long::longValue).sum() - bytes);
+    }
+
+    /** Returns the sources of a table's open streams. */
+    Set<Source> sources(TableId table) {
+        return files.keySet().stream()
+                .filter(id -> id.table().equals(table))
+                .map(Source::of)
+                .collect(Collectors.toSet());
     }
 
     boolean isReceiving(ReceiveId id) {

@@ -1,8 +1,10 @@
 package io.ringsim.storage.sized;
 
 import io.ringsim.data.TableId;
+import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.storage.Coverage;
+import io.ringsim.storage.ReceiveId;
 import io.ringsim.storage.StreamableFile;
 import io.ringsim.storage.TokenPosition;
 import java.math.BigInteger;
@@ -16,8 +18,23 @@ import java.util.Optional;
  * @param name the file name of the Data component, unique within the table, such as {@code nb-5-big-Data.db}
  * @param bytes the size of all components on disk
  * @param file the name that this SSTable shares with those that compaction has merged it with; see {@link SizedFile}
+ * @param source the stream that delivered the data; empty for initial data and background writes
  */
-public record SizedSSTable(TableId table, String name, long bytes, Coverage coverage, String file, Origin origin) {
+public record SizedSSTable(
+        TableId table,
+        String name,
+        long bytes,
+        Coverage coverage,
+        String file,
+        Origin origin,
+        Optional<Source> source) {
+    /** The sessions of one stream plan with one peer, which together deliver one copy of their ranges. */
+    public record Source(String plan, NodeId peer) {
+        static Source of(ReceiveId id) {
+            return new Source(id.plan(), id.peer());
+        }
+    }
+
     /** What has written an SSTable. A cleanup keeps the origin. */
     public enum Origin {
         /** The initial data, or background writes, whose compaction is a rate. */
@@ -28,7 +45,7 @@ public record SizedSSTable(TableId table, String name, long bytes, Coverage cove
 
     /** Creates an SSTable that needs no compaction. */
     public SizedSSTable(TableId table, String name, long bytes, Coverage coverage) {
-        this(table, name, bytes, coverage, name, Origin.INITIAL);
+        this(table, name, bytes, coverage, name, Origin.INITIAL, Optional.empty());
     }
 
     public SizedSSTable {
@@ -47,15 +64,15 @@ public record SizedSSTable(TableId table, String name, long bytes, Coverage cove
     }
 
     SizedSSTable withContent(long otherBytes, Coverage otherCoverage) {
-        return new SizedSSTable(table, name, otherBytes, otherCoverage, file, origin);
+        return new SizedSSTable(table, name, otherBytes, otherCoverage, file, origin, source);
     }
 
     SizedSSTable renamed(String otherName, String otherFile) {
-        return new SizedSSTable(table, otherName, bytes, coverage, otherFile, origin);
+        return new SizedSSTable(table, otherName, bytes, coverage, otherFile, origin, source);
     }
 
     SizedSSTable compacted() {
-        return new SizedSSTable(table, name, bytes, coverage, file, Origin.COMPACTED);
+        return new SizedSSTable(table, name, bytes, coverage, file, Origin.COMPACTED, source);
     }
 
     /** Returns whether the other SSTable has the same size and coverage, and so the same bytes in any range. */

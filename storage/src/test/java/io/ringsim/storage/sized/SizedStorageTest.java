@@ -31,11 +31,14 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class SizedStorageTest {
     private static final TableId TABLE = new TableId("shop", "orders");
     private static final NodeId PEER = new NodeId("n2");
     private static final ReceiveId RECEIVING = new ReceiveId("plan", PEER, 0, TABLE);
+    private static final ReceiveId OTHER_COPY = new ReceiveId("plan", new NodeId("n3"), 0, TABLE);
     private static final Coverage ALL = Coverage.of(List.of(range(0, 1000)));
     private static final int MIB = 1 << 20;
 
@@ -275,6 +278,50 @@ class SizedStorageTest {
         assertThat(disk.store().table(TABLE).bytesIn(Coverage.of(List.of(range(0, 100)))))
                 .isCloseTo(100L * MIB + 9 * MIB / 10, within(3L));
         assertThat(simulation.now()).isBetween(Duration.ofSeconds(7), Duration.ofMillis(7_300));
+    }
+
+    /** Commits SSTables of the given MiB from a peer, which all span the range (0, 100]. */
+    private void receiveCopy(ActorRef<LocalStore.Command> store, ReceiveId id, int... mebibytes) {
+        store.tell(new StreamStore.Begin(id, 0));
+        for (int i = 0; i < mebibytes.length; i++) {
+            var coverage = Coverage.of(List.of(range(0, 100)));
+            store.tell(new StreamStore.Seal(id, i, coverage, (long) mebibytes[i] * MIB, system.ignoreRef()));
+        }
+        store.tell(new StreamStore.Commit(id, system.ignoreRef()));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void compactionKeepsTheLargerOfTwoCopiesOfARange(Compaction strategy) {
+        disk.setStrategies(table -> strategy);
+        var store = start();
+        receiveCopy(store, RECEIVING, 100, 100);
+        receiveCopy(store, OTHER_COPY, 110, 110);
+        simulation.run();
+
+        assertThat(disk.used()).isEqualTo((9L + 220) * MIB);
+        assertThat(disk.backlog(TABLE).bytes()).isZero();
+    }
+
+    @Test
+    void aCopyStaysWholeIfOnlySomeOfItsSSTablesAreMerged() {
+        var store = start();
+        receiveCopy(store, RECEIVING, 100, 100, 10);
+        receiveCopy(store, OTHER_COPY, 110, 110);
+        simulation.run();
+
+        assertThat(disk.used()).isEqualTo((9L + 430) * MIB);
+    }
+
+    @Test
+    void aCopyStaysWholeWhileAnotherSessionOfItsPeerIsOpen() {
+        var store = start();
+        store.tell(new StreamStore.Begin(new ReceiveId("plan", PEER, 1, TABLE), 0));
+        receiveCopy(store, RECEIVING, 100, 100);
+        receiveCopy(store, OTHER_COPY, 110, 110);
+        simulation.run();
+
+        assertThat(fileSizes()).containsExactly(3L, 3L, 3L, 420L);
     }
 
     @Test
