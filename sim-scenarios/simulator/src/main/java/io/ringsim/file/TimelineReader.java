@@ -93,6 +93,10 @@ final class TimelineReader {
             var step = StepSequence.actionKeys(item);
             Optional<Duration> retry = step.has("do") ? step.read("retry", TimelineReader::retry) : Optional.empty();
             if (joining.containsKey(item)) {
+                if (List.of().equals(joining.get(item))) {
+                    // An error has ended the reading early, so these valid keys may be unread.
+                    step.present(List.of("node", "dc", "rack", "tokens", "num_tokens"));
+                }
                 step.finish();
                 if (item.has("repeat")) {
                     item.error("repeat", "a node can join only once", "use count: 3 in a bootstrap step");

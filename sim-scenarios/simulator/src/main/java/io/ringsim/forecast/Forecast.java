@@ -191,6 +191,7 @@ public record Forecast(
             warnings.add("reads can miss data until rebuild or repair has run on " + names(likely.withoutData())
                     + "; run no cleanup before that");
         }
+        likely.shortage().ifPresent(space -> warnings.add(space.describe()));
         if (likely.change().kind() != Change.Kind.SEQUENCE) {
             likely.cleanup().stream()
                     .filter(plan -> !plan.verdict().works())

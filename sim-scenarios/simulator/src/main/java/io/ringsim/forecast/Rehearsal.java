@@ -1,6 +1,7 @@
 package io.ringsim.forecast;
 
 import io.ringsim.history.EarlyEnd;
+import io.ringsim.history.RepairSpace;
 import io.ringsim.history.RunListener;
 import io.ringsim.history.RunResult;
 import io.ringsim.input.BadInput;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
 import java.util.function.Supplier;
@@ -135,6 +137,10 @@ public record Rehearsal(Change change, RunResult result, List<Plan> steps, List<
                 failures.add(new Failure(PlanVerdict.WILL_FAIL, step.label(), reason));
             }
         }
+        shortage()
+                .filter(space -> !space.fitsAfterCompaction())
+                .ifPresent(space ->
+                        failures.add(new Failure(PlanVerdict.WILL_FAIL, "the repair afterwards", space.describe())));
         // The steps after the one operation do not matter, and can wait for steps that were left out.
         boolean hasSubjectRun = last().facts().step().filter(change::isSubject).isPresent();
         var other = Stream.concat(result.failure().stream(), findings().stream())
@@ -184,6 +190,15 @@ public record Rehearsal(Change change, RunResult result, List<Plan> steps, List<
                 .distinct()
                 .sorted()
                 .toList();
+    }
+
+    /** Returns the largest lack of disk space for the repair or rebuild that must follow the change. */
+    Optional<RepairSpace> shortage() {
+        var lacking = withoutData();
+        return steps.stream()
+                .flatMap(step -> step.facts().shortages().stream())
+                .filter(space -> lacking.contains(space.node()))
+                .max(Comparator.comparingLong(space -> space.missing() - space.free()));
     }
 
     /** Returns the live members that have lost ranges since their last cleanup. */

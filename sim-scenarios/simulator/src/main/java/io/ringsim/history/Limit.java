@@ -27,7 +27,9 @@ public record Limit(Kind kind, NodeId node, long bytesPerSecond, Duration time) 
                 "raise", "model.entire_sstable_inter_dc_stream_throughput_outbound"),
         REWRITING_CORE("one core of %s per stream, rewriting rows", "raise", "model.streaming_connections_per_host"),
         COPYING_CORE("one core of %s per stream", "lower", "model.cpu.per_streamed_mib"),
-        LINK("bandwidth of the link to %s", "raise", "bandwidth in model.overrides"),
+        LINK(
+                "bandwidth of the link to %s",
+                "raise", "network.bandwidth in model.overrides, or the rate of a bandwidth fault"),
         NETWORK_OUT("network interface of %s, sending", "raise", "model.network.bandwidth"),
         NETWORK_IN("network interface of %s, receiving", "raise", "model.network.bandwidth"),
         DISK_READ("disk of %s, reading", "raise", "model.disk.read"),

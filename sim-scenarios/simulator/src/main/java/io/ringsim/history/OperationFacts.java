@@ -22,11 +22,12 @@ import org.immutables.value.Value;
  * @param index the position in {@link RunResult#operations}
  * @param step the last step that requested the operation; empty if a node or a Java test began it
  * @param after the topology at the end, which includes the operations that ended meanwhile
- * @param fullestDisk the highest use of a member's disk during the operation, or during the compaction of what it has
+ * @param fullestDisk the highest use of the disk of a member, or of a node that has failed to join, during the operation, or during the compaction of what it has
  *     streamed; empty if the ring has no member
  * @param fullestAtEnd the fullest disk of a member at the end, without temporary copies
  * @param freed the bytes by which the size-only tables of the operation's node have shrunk, without the rows of background traffic
  * @param emptySources present if the operation has relied on nodes that lacked the data
+ * @param shortages the nodes that lack the disk space for the ranges that a change of the replication has given them
  * @param risks see {@link Risks#ofOperation}
  */
 @Value.Builder
@@ -41,9 +42,11 @@ public record OperationFacts(
         Optional<Disk> fullestAtEnd,
         long freed,
         Optional<EmptySources> emptySources,
+        List<RepairSpace> shortages,
         List<String> risks)
         implements WithOperationFacts {
     public OperationFacts {
+        shortages = List.copyOf(shortages);
         risks = List.copyOf(risks);
     }
 

@@ -11,6 +11,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Step;
 import io.ringsim.storage.sized.SizedStore;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -69,16 +70,21 @@ public final class OperationLog {
         var emptySources = emptySourcesOf(operation, start.before(), after);
         var risks = new ArrayList<>(Risks.ofOperation(operation, start.before(), after, ring));
         emptySources.ifPresent(sources -> risks.add(sources.describe()));
+        var used = new TreeSet<>(after.ring().nodes());
+        if (!operation.isCompleted()) {
+            used.add(operation.node());
+        }
         var facts = new OperationFacts(
                 start.index(),
                 operation,
                 Optional.ofNullable(steps.get(operation)),
                 start.before(),
                 after,
-                fullest(after, node -> peakOf(node, operation, start)),
-                fullest(after, node -> node.sizedDisk().usedWithoutCopies()),
+                fullest(used, node -> peakOf(node, operation, start)),
+                fullest(after.ring().nodes(), node -> node.sizedDisk().usedWithoutCopies()),
                 Math.max(0, start.data() - dataOf(operation.node())),
                 emptySources,
+                operation.is(Alter.class) ? RepairSpace.shortages(ring, start.before(), after) : List.of(),
                 risks);
         ended.add(facts);
         listener.accept(facts);
@@ -117,8 +123,8 @@ public final class OperationLog {
         return topology.withDown(down);
     }
 
-    private Optional<OperationFacts.Disk> fullest(Topology topology, ToLongFunction<RingNode> bytes) {
-        return topology.ring().nodes().stream()
+    private Optional<OperationFacts.Disk> fullest(Collection<NodeId> nodes, ToLongFunction<RingNode> bytes) {
+        return nodes.stream()
                 .flatMap(node -> ring.find(node).stream())
                 .map(node -> new OperationFacts.Disk(node.id(), bytes.applyAsLong(node), node.capacity()))
                 .max(OperationFacts.Disk.BY_FULLNESS);

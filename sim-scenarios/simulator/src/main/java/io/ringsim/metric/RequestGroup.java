@@ -214,7 +214,7 @@ public record RequestGroup(Dimension by, String name, RequestStats stats, List<O
                         && request.arrival().compareTo(until) <= 0);
         return label() + " failed intermittently for " + seconds(until.minus(from)) + ", from " + seconds(from) + " to "
                 + seconds(until) + " (" + Amounts.percentage((double) stats.failed() / meanwhile)
-                + " of its requests in that time, longest outage " + seconds(longest.length()) + ")";
+                + " of its requests in that time, at most " + seconds(longest.length()) + " without a success)";
     }
 
     private static String seconds(Duration time) {

@@ -41,7 +41,7 @@ class RequestGroupTest {
     void failuresBetweenSuccessesAreSummarizedOverTheirWholeInterval() {
         assertThat(failures(i -> i >= 100 && i < 200 && i % 8 != 0))
                 .matches(
-                        "ALL failed intermittently for 20s, from 20s to 40s \\(8.*% of its requests in that time, longest outage 1s\\)");
+                        "ALL failed intermittently for 20s, from 20s to 40s \\(8.*% of its requests in that time, at most 1s without a success\\)");
     }
 
     @Test

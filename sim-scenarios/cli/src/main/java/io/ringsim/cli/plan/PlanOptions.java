@@ -30,9 +30,11 @@ import io.ringsim.input.Suggestion;
 import io.ringsim.input.Units;
 import io.ringsim.plan.Topology;
 import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.Model;
+import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Rate;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
@@ -303,6 +305,22 @@ final class PlanOptions {
         shell.printErr("Wrote " + scenarioFile + ". To simulate it: ringsim run " + scenarioFile);
     }
 
+    /** Cassandra compares the rack names of two remote nodes ({@code AbstractNetworkTopologySnitch#compareEndpoints}). */
+    private static boolean reusesRackNames(LoadedRing loaded, Change change) {
+        var racks = loaded.locations().values().stream()
+                .map(Location::rack)
+                .distinct()
+                .toList();
+        for (var step : change.scenario().timeline()) {
+            if (step.action() instanceof OperatorAction.Bootstrap join
+                    && !loaded.datacenters().contains(join.location().datacenter())
+                    && racks.contains(join.location().rack())) {
+                return racks.size() > 1;
+            }
+        }
+        return false;
+    }
+
     private List<String> assumptions(LoadedRing loaded, Change change) {
         var all = new ArrayList<>(loaded.assumptions());
         if (loaded.imported().isPresent() && loads.isEmpty() && loaded.loads().isEmpty()) {
@@ -331,6 +349,9 @@ final class PlanOptions {
                 .anyMatch(KeyspaceSpec.Table::needsCleanup)) {
             all.add(
                     "the ring's history is unknown, so cleanup rewrites every SSTable; it skips those with nothing to drop");
+        }
+        if (reusesRackNames(loaded, change)) {
+            all.add("the new datacenter reuses rack names, so a rebuild prefers the sources of the same rack (--rack)");
         }
         if (loaded.profile() == Profile.RINGSIM) {
             all.add("profile ringsim; the runbook shows the commands of Cassandra 4.1");

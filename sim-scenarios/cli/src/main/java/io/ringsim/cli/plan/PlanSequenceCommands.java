@@ -167,6 +167,7 @@ final class PlanSequenceCommands {
                 throw BadInput.in(
                         "--dc", dc + " already has nodes", "name a new datacenter, or use plan add or plan rebuild");
             }
+            NewNodeOptions.checkCase("--dc", dc, ring.datacenters());
             String source = PlanCommand.datacenter(ring, "--from", from);
             Topology topology = Change.settled(base);
             for (var keyspace : topology.userKeyspaces()) {

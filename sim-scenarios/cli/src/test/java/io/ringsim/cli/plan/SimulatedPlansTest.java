@@ -224,6 +224,22 @@ class SimulatedPlansTest {
                 .doesNotContain("n3");
     }
 
+    @ParameterizedTest
+    @CsvSource({"1MiB, will fail, free some space", "1700MiB, 'will work, with risks', repair a few ranges at a time"})
+    void aHigherReplicationFactorNeedsRoomForItsRepair(String free, String verdict, String advice) {
+        var plan = plan(ring(""), "alter --ring - --node n1 --replication-factor 4 --free " + free);
+
+        assertThat(plan.out()).contains("Verdict: " + verdict, advice);
+    }
+
+    @Test
+    void theFullestDiskOfAFailedBootstrapCanBeThatOfTheNewNode() {
+        var plan = json(ring(""), "bootstrap --ring - --node n5 --rack r1 --free 1TiB,new=300MiB");
+
+        assertThat(plan.get("verdict").asText()).contains("fail");
+        assertThat(plan.findValue("fullestDisk").get("node").asText()).isEqualTo("n5");
+    }
+
     @Test
     void aSequenceStopsAtItsFirstFailure() {
         Path scenario = folder.resolve("add.yaml");

@@ -1,0 +1,77 @@
+package io.ringsim.history;
+
+import io.ringsim.data.Amounts;
+import io.ringsim.deployment.RunningRing;
+import io.ringsim.plan.Topology;
+import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.NodeId;
+import io.ringsim.storage.sized.SizedTable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+
+/**
+ * The disk space that a node needs for the ranges that it has gained by a change of the replication. The change itself
+ * streams nothing. The sizes are estimated from the node's ownership, and only size-only tables count.
+ *
+ * @param missing the bytes of those ranges on one replica
+ * @param streamed the bytes that the node receives. A repair streams the ranges from every replica that has them.
+ * @param free the free bytes on the node's disk
+ */
+public record RepairSpace(NodeId node, long missing, long streamed, long free) {
+    /** Returns the nodes that have less free space than they will receive, in the order of their names. */
+    static List<RepairSpace> shortages(RunningRing ring, Topology before, Topology after) {
+        var needs = new TreeMap<NodeId, RepairSpace>();
+        for (var later : after.userKeyspaces()) {
+            for (var earlier : before.userKeyspaces()) {
+                if (earlier.name().equals(later.name())) {
+                    ofKeyspace(ring, after, earlier, later)
+                            .forEach(need -> needs.merge(need.node(), need, RepairSpace::plus));
+                }
+            }
+        }
+        return needs.values().stream().filter(need -> need.streamed > need.free).toList();
+    }
+
+    private static List<RepairSpace> ofKeyspace(RunningRing ring, Topology topology, Keyspace earlier, Keyspace later) {
+        var owned = topology.ownership(earlier);
+        double replicas =
+                owned.values().stream().mapToDouble(Double::doubleValue).sum();
+        long total = 0;
+        for (var node : topology.ring().nodes()) {
+            var tables = ring.node(node).sizedDisk().store().tablesOf(earlier.name());
+            total += tables.stream().mapToLong(SizedTable::bytes).sum();
+        }
+        var needs = new ArrayList<RepairSpace>();
+        for (var entry : topology.ownership(later).entrySet()) {
+            var node = ring.node(entry.getKey());
+            double share = owned.getOrDefault(node.id(), 0.0);
+            long copies = Math.round(total * (entry.getValue() - share));
+            if (copies > 0 && node.capacity().isPresent()) {
+                long missing = Math.round(copies / Math.max(1, replicas));
+                long free = node.capacity().get() - node.sizedDisk().usedWithoutCopies();
+                // A node without any replica is filled by a rebuild, which has one source for each range.
+                needs.add(new RepairSpace(node.id(), missing, share == 0 ? missing : copies, free));
+            }
+        }
+        return needs;
+    }
+
+    private RepairSpace plus(RepairSpace other) {
+        return new RepairSpace(node, missing + other.missing, streamed + other.streamed, free);
+    }
+
+    /** Returns whether the ranges fit once compaction has merged their duplicates. */
+    public boolean fitsAfterCompaction() {
+        return missing <= free;
+    }
+
+    /** Returns the problem and its remedy. */
+    public String describe() {
+        var text = node + " has " + Amounts.bytes(free) + " free, and gains about " + Amounts.bytes(missing);
+        return fitsAfterCompaction()
+                ? text + "; repair streams that from each replica, up to " + Amounts.bytes(streamed)
+                        + ", so repair a few ranges at a time and let compaction finish"
+                : text + " with its new ranges; free some space, or add nodes first";
+    }
+}
