@@ -67,9 +67,13 @@ public final class EntityOnTwoNodes {
         var c = startNode("c");
         join(c, b, 2);
 
-        // A rebalance begins within 10 s (rebalance-interval), and HostShard follows within 10 s (shard-start-timeout).
-        Thread.sleep(25_000);
+        // A rebalance begins within 10 s (rebalance-interval) after c is Up, and HostShard follows within 10 s
+        // (shard-start-timeout).
+        Thread.sleep(35_000);
         END_OF_STALL.complete(Done.done());
+
+        // A message during the hand-off would make b ask for the shard's home, which ends in the exception instead.
+        Thread.sleep(5_000);
         for (int second = 0; second < 30 && !hasEntityOnTwoNodes(DEFAULTS); second++) {
             messageAllEntities(c);
             messageAllEntities(b);
