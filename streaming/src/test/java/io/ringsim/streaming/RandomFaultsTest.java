@@ -12,6 +12,7 @@ import io.ringsim.runtime.TestTier;
 import io.ringsim.storage.Coverage;
 import io.ringsim.storage.sized.SizedSSTable;
 import io.ringsim.storage.sized.StorageSettings;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +55,8 @@ class RandomFaultsTest {
             run.moved().forEach(moved -> check(ring, moved, run.story()));
             run.checkNothingIsOpen();
             for (var node : ring.up.keySet()) {
+                // On a slow disk, the copy of a compaction can still be growing.
+                ring.simulation.runUntil(() -> !ring.disk(node).isRewriting(), Duration.ofDays(1));
                 assertThat(ring.disk(node).used())
                         .as("%s", run.story())
                         .isEqualTo(ring.disk(node).store().bytes());
