@@ -181,7 +181,10 @@ public final class LogReplay {
         for (long number : numbers) {
             if (number > segment.number()) {
                 var later = SegmentBytes.load(disk, directory, number);
-                Optional<Long> generation = later.header().map(SegmentFormat.Header::generation);
+                // After a power loss, a recycled file can have new sections behind the header of its former segment.
+                Optional<Long> generation = later.header()
+                        .filter(header -> header.segment() == number)
+                        .map(SegmentFormat.Header::generation);
                 if (generation.isPresent() && generation.get() > segment.number()) {
                     return false;
                 }

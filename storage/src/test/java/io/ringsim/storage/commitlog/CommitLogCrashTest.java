@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -84,6 +85,12 @@ class CommitLogCrashTest {
             check(restore(disk, settings));
             disk = disk.restart();
         }
+    }
+
+    /** A power loss cuts a segment at a section's end, and a second one loses the new header of the next segment. */
+    @Test
+    void theOldHeaderOfARecycledSegmentDoesNotMakeAnEarlierSegmentCorrupt() throws IOException {
+        replaysDurableMutationsInOrderAndNothingElse(762);
     }
 
     private void live(SimulatedDisk disk, CommitLogSettings settings, Randomness random) throws IOException {
