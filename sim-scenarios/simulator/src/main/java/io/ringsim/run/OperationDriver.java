@@ -185,7 +185,7 @@ final class OperationDriver implements RingObserver {
         if (stopped.remove(operation.node())) {
             prepareRetry(new Start(operation.node()), operation.node());
         }
-        if (!operator.isDone(operation, checker.members())) {
+        if (!hasJoinedByItself(step) && !operator.isDone(operation, checker.members())) {
             boolean isRebuild =
                     operation instanceof OperatorAction.Requested requested && requested.request() instanceof Rebuild;
             if (isResumeDisabled(operation.node()) && (isRebuild || !(operation instanceof OperatorAction.Requested))) {
@@ -197,6 +197,21 @@ final class OperationDriver implements RingObserver {
             var now = Optional.of(ring.now());
             attempts.put(step, () -> now);
         }
+    }
+
+    /** Returns whether a host has completed the step's join by its own retries. Its mode does not show that while it restarts. */
+    private boolean hasJoinedByItself(Step step) {
+        boolean hasJoined = false;
+        String attempt = "";
+        for (var operation : ring.operations()) {
+            if (step.equals(retried.get(operation))) {
+                attempt = operation.toString();
+                hasJoined = false;
+            } else if (operation.isAutomatic() && operation.toString().equals(attempt)) {
+                hasJoined |= operation.isCompleted();
+            }
+        }
+        return hasJoined && ring.deployment().joinsAutomatically();
     }
 
     private boolean isResumeDisabled(NodeId id) {

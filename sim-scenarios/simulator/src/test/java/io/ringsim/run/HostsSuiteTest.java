@@ -15,6 +15,7 @@ import io.ringsim.history.RunResult;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.runtime.TestTier;
+import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.Scenario;
@@ -85,6 +86,28 @@ class HostsSuiteTest {
 
         assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
         assertThat(check(run, check).status()).isEqualTo(CheckResult.Status.PASSED);
+    }
+
+    /** Found by seed 15 of the suite: the retry reached a restarting member, and never ended. */
+    @Tag("full")
+    @Test
+    void aBootstrapThatItsHostHasCompletedIsNotRetriedWhileTheHostRestarts() {
+        var run = run(parse("""
+            ringsim: 1
+            membership: akka-cluster
+            ring: { datacenters: { dc1: { nodes: 3, num_tokens: 4 } } }
+            keyspaces:
+              shop: { replication: { class: NetworkTopologyStrategy, dc1: 3 }, tables: { orders: { rows: 10, row: 10B } } }
+            timeline:
+              - { at: 10s, do: bootstrap, node: n4, retry: 1m }
+              - { when: "n4 is JOINING", fault: kill, node: n4, restart_after: 1s }
+              - { at: 1m, fault: kill, node: n4, restart_after: 40s }
+            """), 42);
+
+        assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
+        assertThat(run.operations())
+                .extracting(RunResult.OperationRun::outcome)
+                .containsExactly(Expectation.Outcome.FAILED, Expectation.Outcome.COMPLETED);
     }
 
     /** Found by seed 18 of the suite: the host waited for its peers, and had not yet replayed the commit log. */
