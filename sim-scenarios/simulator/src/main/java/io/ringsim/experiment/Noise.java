@@ -31,8 +31,9 @@ final class Noise {
     /** In seconds: how often a repair meets a write depends on the clients, and so is the same in all seeds. */
     private static final double REPAIR_BIAS = 0.1;
 
-    /** In seconds: a repair also opens stream sessions if a write happens to be in flight during its validation. */
-    private static final double REPAIR = 0.15;
+    /** In seconds: a repair also opens stream sessions if a write happens to be in flight during its validation.
+     * Between datacenters, such a session takes several round trips of 60 ms. */
+    private static final double REPAIR = 0.3;
 
     /** In seconds: any other time can depend on a round of gossip, or on a condition that is polled. */
     private static final double GOSSIP_ROUND = 1;
