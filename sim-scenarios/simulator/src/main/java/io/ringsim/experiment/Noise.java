@@ -31,9 +31,11 @@ final class Noise {
     /** In seconds: how often a repair meets a write depends on the clients, and so is the same in all seeds. */
     private static final double REPAIR_BIAS = 0.1;
 
-    /** In seconds: a repair also opens stream sessions if a write happens to be in flight during its validation.
-     * Between datacenters, such a session takes several round trips of 60 ms. */
-    private static final double REPAIR = 0.3;
+    /** In seconds: a repair also opens stream sessions if a write happens to be in flight during its validation. */
+    private static final double REPAIR = 0.15;
+
+    /** In seconds: the same for a run that has streamed between datacenters, where each round trip is far longer. */
+    private static final double REMOTE_REPAIR = 0.7;
 
     /** In seconds: any other time can depend on a round of gossip, or on a condition that is polled. */
     private static final double GOSSIP_ROUND = 1;
@@ -73,7 +75,7 @@ final class Noise {
         }
         return switch (metric.unit()) {
             case COUNT -> COUNT_ERRORS * Math.sqrt(value);
-            case SECONDS -> granularity(metric, result, value) / Math.sqrt(2);
+            case SECONDS -> granularity(metric, result, seed, value) / Math.sqrt(2);
             case BYTES -> BYTES / Math.sqrt(2);
             case PERCENT -> POINTS / Math.sqrt(2);
             default -> 0;
@@ -99,7 +101,7 @@ final class Noise {
                 && sibling(metric, "requests", result, seed) < Math.round(TAIL_REQUESTS / (1 - quantile(statistic)));
     }
 
-    private static double granularity(Metric metric, ScenarioResult result, double seconds) {
+    private static double granularity(Metric metric, ScenarioResult result, long seed, double seconds) {
         if (!MetricSelection.isOperation(metric)) {
             return GOSSIP_ROUND;
         }
@@ -108,7 +110,8 @@ final class Noise {
         if (usesGossip && metric.name().matches("(bootstrap|replace)\\..*")) {
             return GOSSIP_JOIN;
         }
-        return Math.max(isRepair(metric) ? REPAIR : OPERATION, RANDOM_WALK * Math.sqrt(seconds));
+        double repair = value("streamed_between_dcs", result, seed) > 0 ? REMOTE_REPAIR : REPAIR;
+        return Math.max(isRepair(metric) ? repair : OPERATION, RANDOM_WALK * Math.sqrt(seconds));
     }
 
     /**
@@ -135,7 +138,10 @@ final class Noise {
 
     /** Returns another statistic of the same group of requests, or 0 if the run lacks it. */
     private static double sibling(Metric metric, String statistic, ScenarioResult result, long seed) {
-        String name = metric.name().substring(0, metric.name().lastIndexOf('.') + 1) + statistic;
+        return value(metric.name().substring(0, metric.name().lastIndexOf('.') + 1) + statistic, result, seed);
+    }
+
+    private static double value(String name, ScenarioResult result, long seed) {
         for (var sample : result.samples()) {
             if (sample.metric().name().equals(name)) {
                 return sample.values().getOrDefault(seed, 0.0);

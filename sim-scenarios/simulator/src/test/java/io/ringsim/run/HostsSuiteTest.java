@@ -101,11 +101,14 @@ class HostsSuiteTest {
             timeline:
               - { at: 10s, do: bootstrap, node: n4, retry: 1m }
               - { when: "n4 is JOINING", fault: kill, node: n4, restart_after: 1s }
-              - { at: 1m, fault: kill, node: n4, restart_after: 40s }
+              - { at: 55s, do: cleanup, node: n4 }
+              - { at: 1m, fault: kill, node: n4, restart_after: 5s }
+              - { at: 1m, fault: partition, between: [n4, [n1, n2, n3]], for: 40s }
             """), 42);
 
         assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
         assertThat(run.operations())
+                .filteredOn(operation -> operation.operation().equals("bootstrap"))
                 .extracting(RunResult.OperationRun::outcome)
                 .containsExactly(Expectation.Outcome.FAILED, Expectation.Outcome.COMPLETED);
     }
