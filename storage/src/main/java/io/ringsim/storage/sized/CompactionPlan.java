@@ -28,8 +28,8 @@ final class CompactionPlan {
 
     private final List<SizedFile> running = new ArrayList<>();
 
-    /** Whether all streamed SSTables are rewritten, so that only their duplicates remain to be dropped. */
-    private boolean mayHaveDuplicates;
+    /** The compaction that drops the duplicates once all streamed SSTables are rewritten. It waits until it fits. */
+    private Optional<Rewrite> deduplication;
 
     /**
      * Creates the plan.
@@ -56,7 +56,8 @@ final class CompactionPlan {
             buckets.add(idle);
         }
         dropSmallBuckets();
-        mayHaveDuplicates = !isTiered() && buckets.isEmpty() && running.isEmpty();
+        boolean isRewritten = !isTiered() && buckets.isEmpty() && running.isEmpty();
+        deduplication = isRewritten ? dropDuplicates() : Optional.empty();
     }
 
     private void dropSmallBuckets() {
@@ -97,11 +98,14 @@ final class CompactionPlan {
                 return Optional.of(rewrite(inputs, duplicates));
             }
         }
-        return mayHaveDuplicates ? dropDuplicates().filter(rewrite -> rewrite.bytes() <= space) : Optional.empty();
+        var fitting = deduplication.filter(rewrite -> rewrite.bytes() <= space);
+        if (fitting.isPresent()) {
+            deduplication = Optional.empty();
+        }
+        return fitting;
     }
 
     private Optional<Rewrite> dropDuplicates() {
-        mayHaveDuplicates = false;
         var duplicates = new Duplicates(table, table.sstables(), incoming);
         var inputs = table.sstables().stream()
                 .filter(sstable -> !duplicates.removeFrom(sstable).equals(sstable))

@@ -397,6 +397,7 @@ public final class SizedDisk {
     void abort(String plan, NodeId peer, int session) {
         notePeak();
         temporaries.abort(plan, peer, session);
+        plans.clear(); // the copies from that peer may be complete now
     }
 
     /**

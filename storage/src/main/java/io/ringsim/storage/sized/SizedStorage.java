@@ -324,7 +324,8 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
 
     private Behavior<LocalStore.Command> onAbort(StreamStore.Abort abort) {
         disk.abort(abort.plan(), abort.peer(), abort.session());
-        return this;
+        // A compaction may have waited for the space of the aborted files. A disk that is full by a fault has none.
+        return disk.isRewriting() || disk.faults().isFull() ? this : compact();
     }
 
     private Behavior<LocalStore.Command> onGetLoad(LocalStore.GetLoad get) {

@@ -325,6 +325,22 @@ class SizedStorageTest {
     }
 
     @Test
+    void duplicatesAreDroppedWhenTheLastSessionOfTheirPeerIsAborted() {
+        disk.setStrategies(table -> Compaction.LEVELED);
+        var store = start();
+        store.tell(new StreamStore.Begin(new ReceiveId("plan", PEER, 1, TABLE), 0));
+        receiveCopy(store, RECEIVING, 100, 100);
+        receiveCopy(store, OTHER_COPY, 110, 110);
+        simulation.run();
+        assertThat(disk.used()).isEqualTo((9L + 420) * MIB);
+
+        store.tell(new StreamStore.Abort("plan", PEER, 1, false));
+        simulation.run();
+
+        assertThat(disk.used()).isEqualTo((9L + 220) * MIB);
+    }
+
+    @Test
     void aCompactionLeavesOutItsLargestSSTablesIfSpaceIsShort() {
         receive(start(StorageSettings.defaults().withCapacity(800L * MIB)), 100, 110, 120, 130);
         simulation.run();
