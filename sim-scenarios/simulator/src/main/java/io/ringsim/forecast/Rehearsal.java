@@ -192,13 +192,14 @@ public record Rehearsal(Change change, RunResult result, List<Plan> steps, List<
                 .toList();
     }
 
-    /** Returns the largest lack of disk space for the repair or rebuild that must follow the change. */
+    /** Returns the largest lack of disk space for the repair that must follow the change. A failure precedes a risk. */
     Optional<RepairSpace> shortage() {
         var lacking = withoutData();
         return steps.stream()
                 .flatMap(step -> step.facts().shortages().stream())
                 .filter(space -> lacking.contains(space.node()))
-                .max(Comparator.comparingLong(space -> space.missing() - space.free()));
+                .max(Comparator.comparing((RepairSpace space) -> !space.fitsAfterCompaction())
+                        .thenComparingLong(RepairSpace::deficit));
     }
 
     /** Returns the live members that have lost ranges since their last cleanup. */

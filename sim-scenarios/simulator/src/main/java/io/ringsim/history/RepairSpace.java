@@ -50,8 +50,7 @@ public record RepairSpace(NodeId node, long missing, long streamed, long free) {
             if (copies > 0 && node.capacity().isPresent()) {
                 long missing = Math.round(copies / Math.max(1, replicas));
                 long free = node.capacity().get() - node.sizedDisk().usedWithoutCopies();
-                // A node without any replica is filled by a rebuild, which has one source for each range.
-                needs.add(new RepairSpace(node.id(), missing, share == 0 ? missing : copies, free));
+                needs.add(new RepairSpace(node.id(), missing, copies, free));
             }
         }
         return needs;
@@ -64,6 +63,11 @@ public record RepairSpace(NodeId node, long missing, long streamed, long free) {
     /** Returns whether the ranges fit once compaction has merged their duplicates. */
     public boolean fitsAfterCompaction() {
         return missing <= free;
+    }
+
+    /** Returns the bytes that the node lacks: for its ranges if those do not fit, otherwise for their duplicates. */
+    public long deficit() {
+        return (fitsAfterCompaction() ? streamed : missing) - free;
     }
 
     /** Returns the problem and its remedy. */

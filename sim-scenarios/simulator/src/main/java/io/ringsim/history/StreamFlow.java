@@ -232,23 +232,24 @@ final class StreamFlow {
         }
         double duration = period().seconds();
         double busiest = Math.min(duration, Collections.max(seconds.values()));
+        double busyMin = Math.max(BUSY_MIN * duration, TIE * busiest);
         var busy = new TreeMap<Kind, Limit>();
         seconds.forEach((limit, time) -> {
-            if (time >= Math.max(BUSY_MIN * duration, TIE * busiest)) {
+            if (time >= busyMin) {
                 busy.putIfAbsent(limit.kind(), limit);
             }
         });
         // The utilization by all work includes this flow, so it explains only what nothing else does.
         var specific = List.copyOf(busy.headMap(Kind.BUSY_DISK).values());
         if (specific.isEmpty()) {
-            specific = alternating(seconds, duration);
+            specific = alternating(seconds, busyMin);
         }
         busy.put(Kind.SESSION_OVERHEAD, new Limit(Kind.SESSION_OVERHEAD, receiver.id(), 0, Duration.ZERO));
         return specific.isEmpty() ? List.of(busy.firstEntry().getValue()) : specific;
     }
 
-    /** Returns the limit of the entire SSTables and that of the others, if they explain the duration together. */
-    private static List<Limit> alternating(Map<Limit, Double> seconds, double duration) {
+    /** Returns the limit of the entire SSTables and that of the others, if together they reach {@code busyMin} seconds. */
+    private static List<Limit> alternating(Map<Limit, Double> seconds, double busyMin) {
         var limits = new ArrayList<Limit>();
         double sum = 0;
         for (var kinds : List.of(LIMITS_OF_SECTIONS, LIMITS_OF_ENTIRE_SSTABLES)) {
@@ -260,7 +261,7 @@ final class StreamFlow {
                 sum += busiest.get().getValue();
             }
         }
-        return sum >= BUSY_MIN * duration ? limits : List.of();
+        return sum >= busyMin ? limits : List.of();
     }
 
     /** Returns the seconds for which this flow has used a resource of another flow. A link is shared between its datacenters. */

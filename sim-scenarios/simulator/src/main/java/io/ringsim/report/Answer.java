@@ -165,7 +165,7 @@ public final class Answer {
         return title(List.of(first)) + " " + RunJson.word(first.outcome()) + " after " + Amounts.duration(length(first))
                 + ": " + first.reason()
                 + (all.size() > 1 ? " (and " + (all.size() - 1) + " more, " + busyTime(all) + " in all)" : "")
-                + (wasRepeated ? "; a later attempt on " + first.node() + " completed" : "");
+                + (wasRepeated ? "; a later " + first.operation() + " on " + first.node() + " completed" : "");
     }
 
     private String moved() {

@@ -428,7 +428,8 @@ class MetricsTest {
                 .map(Deviation::label)
                 .containsExactly("decommission n4", "repair n1", "repair n2", "repair n3");
         assertThat(answer(result))
-                .contains("RingSim added 3 x repair, because a step with retry", "a later attempt on n4 completed");
+                .contains(
+                        "RingSim added 3 x repair, because a step with retry", "a later decommission on n4 completed");
     }
 
     @Tag("full")

@@ -53,12 +53,12 @@ final class NewNodeOptions {
         return !racks.isEmpty();
     }
 
-    /** Rejects a likely typo that would create a rack or a datacenter, because their names are case-sensitive. */
-    static void checkCase(String option, String name, Collection<String> known) {
+    /** Rejects a likely typo that would create a rack, because rack names are case-sensitive. */
+    static void checkCase(String name, Collection<String> known) {
         var similar = known.stream().filter(name::equalsIgnoreCase).findFirst();
         if (similar.isPresent() && !known.contains(name)) {
             throw BadInput.in(
-                    option,
+                    "--rack",
                     "'" + name + "' differs from " + similar.get() + " only in case",
                     "use " + similar.get() + ", or a distinct name");
         }
@@ -82,7 +82,7 @@ final class NewNodeOptions {
                 .filter(place -> place.datacenter().equals(datacenter))
                 .map(Location::rack)
                 .toList();
-        racks.forEach(rack -> checkCase("--rack", rack, known));
+        racks.forEach(rack -> checkCase(rack, known));
         (racks.isEmpty()
                         ? existing.stream()
                                 .filter(place -> place.datacenter().equals(template))

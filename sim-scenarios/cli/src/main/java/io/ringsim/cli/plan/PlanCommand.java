@@ -161,7 +161,6 @@ public final class PlanCommand implements Callable<Integer> {
             Location old = ring.view().location(dead);
             String datacenter = dc.isEmpty() ? old.datacenter() : datacenter(ring, "--dc", dc);
             NewNodeOptions.checkCase(
-                    "--rack",
                     rack,
                     ring.view().ring().nodes().stream()
                             .map(ring.view()::location)

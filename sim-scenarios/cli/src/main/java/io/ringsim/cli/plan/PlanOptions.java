@@ -307,18 +307,22 @@ final class PlanOptions {
 
     /** Cassandra compares the rack names of two remote nodes ({@code AbstractNetworkTopologySnitch#compareEndpoints}). */
     private static boolean reusesRackNames(LoadedRing loaded, Change change) {
-        var racks = loaded.locations().values().stream()
-                .map(Location::rack)
-                .distinct()
-                .toList();
+        var racks = loaded.locations().values().stream().distinct().toList();
         for (var step : change.scenario().timeline()) {
             if (step.action() instanceof OperatorAction.Bootstrap join
                     && !loaded.datacenters().contains(join.location().datacenter())
-                    && racks.contains(join.location().rack())) {
-                return racks.size() > 1;
+                    && isOneOfSeveral(join.location().rack(), racks)) {
+                return true;
             }
         }
         return false;
+    }
+
+    /** Returns whether a datacenter has a rack of this name, and another rack. */
+    private static boolean isOneOfSeveral(String rack, List<Location> racks) {
+        return racks.stream()
+                .anyMatch(
+                        other -> !other.rack().equals(rack) && racks.contains(new Location(other.datacenter(), rack)));
     }
 
     private List<String> assumptions(LoadedRing loaded, Change change) {

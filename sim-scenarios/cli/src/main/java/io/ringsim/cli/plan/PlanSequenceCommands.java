@@ -163,11 +163,15 @@ final class PlanSequenceCommands {
 
         @Override
         public Change of(LoadedRing ring, Scenario base) {
-            if (ring.datacenters().contains(dc)) {
+            // A name that differs only in case is most likely a typo.
+            var existing =
+                    ring.datacenters().stream().filter(dc::equalsIgnoreCase).findFirst();
+            if (existing.isPresent()) {
                 throw BadInput.in(
-                        "--dc", dc + " already has nodes", "name a new datacenter, or use plan add or plan rebuild");
+                        "--dc",
+                        existing.get() + " already has nodes",
+                        "name a new datacenter, or use plan add or plan rebuild");
             }
-            NewNodeOptions.checkCase("--dc", dc, ring.datacenters());
             String source = PlanCommand.datacenter(ring, "--from", from);
             Topology topology = Change.settled(base);
             for (var keyspace : topology.userKeyspaces()) {

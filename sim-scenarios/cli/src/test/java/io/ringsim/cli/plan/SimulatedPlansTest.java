@@ -233,6 +233,31 @@ class SimulatedPlansTest {
     }
 
     @Test
+    void aReplicationFactorForAnEmptyDatacenterNeedsRoomForTheCopiesOfAllReplicas() {
+        String ring = ring("").replace("num_tokens: 4 }", "num_tokens: 4 }, dc2: { nodes: 1, num_tokens: 4 }");
+
+        var plan = plan(ring, "alter --ring - --node n1 --dc dc2 --replication-factor 1 --free 3GiB");
+
+        assertThat(plan.out()).contains("will work, with risks", "repair a few ranges at a time");
+    }
+
+    @Test
+    void aNewNameThatDiffersOnlyInCaseIsRejected() {
+        assertThat(plan(ring(""), "add-datacenter --ring - --dc DC1").err()).contains("dc1 already has nodes");
+        assertThat(plan(ring(""), "add --ring - --rack R1").err()).contains("'R1' differs from r1 only in case");
+    }
+
+    @Test
+    void reusedRackNamesAreAnAssumptionOnlyIfADatacenterHasSeveralRacks() {
+        String line = "add-datacenter --ring - --dc dc3 --from dc1 --rack r1";
+        String oneRackEach = ring("").replace(
+                        "[r1, r2], nodes: 4, num_tokens: 4 }", "[r1], nodes: 2 }, dc2: { racks: [r2], nodes: 1 }");
+
+        assertThat(json(ring(""), line).toString()).contains("reuses rack names");
+        assertThat(json(oneRackEach, line).toString()).doesNotContain("reuses rack names");
+    }
+
+    @Test
     void theFullestDiskOfAFailedBootstrapCanBeThatOfTheNewNode() {
         var plan = json(ring(""), "bootstrap --ring - --node n5 --rack r1 --free 1TiB,new=300MiB");
 
