@@ -11,6 +11,7 @@ import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.generate.ScenarioGenerator;
 import io.ringsim.sweep.Shrinker;
 import io.ringsim.sweep.TrialExecutor;
+import io.ringsim.verdict.Check;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
@@ -117,17 +118,20 @@ class PlantedBugsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "AWAITS_NO_CONFIRMATION, flush, n2, pending ranges are known",
-        "SENDS_NO_EPOCH, flush, n3, n2 should have sent it to n4",
-        "DISCARDS_NOTHING, decommission, n3, lacks deletion"
+        "AWAITS_NO_CONFIRMATION, flush, n2, true, pending ranges are known",
+        "SENDS_NO_EPOCH, flush, n3, true, n2 should have sent it to n4",
+        "DISCARDS_NOTHING, decommission, n3, false, lacks deletion"
     })
     void aBugInATopologyChangeFailsAScenarioThatPassesWithoutIt(
-            Bug bug, String lastStep, String uninformed, String failure) {
+            Bug bug, String lastStep, String uninformed, boolean failsAssertion, String failure) {
         var source = Source.of("change.yaml", JOIN_AND_LEAVE.formatted(lastStep, uninformed));
         var scenario = ScenarioReader.read(source, SUITES, List.of(), new Problems());
+        // An assertion would end the run before the checks see the consequence.
+        var expected = List.of("expect=[{ violated: " + Check.ASSERTIONS_HOLD.title() + " }]");
+        var continuing = failsAssertion ? ScenarioReader.read(source, SUITES, expected, new Problems()) : scenario;
 
         var correct = new RingRunner().run(scenario, 2, RunListener.SILENT);
-        var buggy = new RingRunner(parts -> new BuggySubsystems(bug, parts)).run(scenario, 2, RunListener.SILENT);
+        var buggy = new RingRunner(parts -> new BuggySubsystems(bug, parts)).run(continuing, 2, RunListener.SILENT);
 
         assertThat(correct.outcome()).as(correct.reason()).isEqualTo(RunResult.Verdict.PASSED);
         assertThat(buggy.reason()).contains(failure);
