@@ -142,9 +142,15 @@ class ShippedScenariosOnHostsTest {
     @Tag("nightly")
     @ParameterizedTest
     @MethodSource({"examples", "suites"})
-    void aShippedScenarioPassesOnHosts(Path file) {
+    void aShippedScenarioHasItsOutcomeOnHosts(Path file) {
         var run = runOnHosts(file);
 
-        assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
+        // The tutorial shows a failed expectation with this scenario.
+        if (file.endsWith("4-fault.yaml")) {
+            assertThat(run.outcome()).isEqualTo(RunResult.Verdict.FAILED);
+            assertThat(run.reason()).startsWith("clients.failed at most 0");
+        } else {
+            assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
+        }
     }
 }
