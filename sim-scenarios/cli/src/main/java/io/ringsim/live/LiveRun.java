@@ -338,6 +338,7 @@ public final class LiveRun {
         @Override
         public void onRing(RunningRing started) {
             ring = Optional.of(started);
+            started.limitIdleTick(Duration.ZERO); // each frame needs an event
             trace = Optional.of(new StepTrace(started));
             started.network().observe(trace.get());
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
+import io.ringsim.cli.run.CountingRunner;
 import io.ringsim.fixtures.Golden;
 import io.ringsim.network.Channel;
 import io.ringsim.network.Inbox;
@@ -23,7 +24,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.ToLongFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.management.JMException;
 import javax.management.ObjectName;
@@ -34,9 +35,12 @@ final class GuardedCases {
      * A fixed piece of work.
      *
      * @param tolerance the percentage by which its numbers may grow
-     * @param run takes an empty directory, asserts that the work succeeded, and returns the number of events
+     * @param run takes an empty directory, asserts that the work succeeded, and returns its counts
      */
-    private record Case(String name, int tolerance, ToLongFunction<Path> run) {}
+    private record Case(String name, int tolerance, Function<Path, Counts> run) {}
+
+    /** The events of a trace, and the steps of the event loop, which include the timers that send no message. */
+    private record Counts(long events, long steps) {}
 
     private static final String[] TEN_TIMES_THE_DATA = {
         "--set=keyspaces.shop.tables.orders.data_per_node=600GiB",
@@ -62,7 +66,7 @@ final class GuardedCases {
 
     private static final String HEADER = """
         # Written by SlowdownGuardTest. See "Guard against slowdowns" in .github/CONTRIBUTING.md.
-        # case                     events   allocated bytes  tolerance
+        # case                     events   loop steps   allocated bytes  tolerance
         """;
 
     private record Ping(long wireBytes) implements WireMessage {}
@@ -76,16 +80,22 @@ final class GuardedCases {
         var table = new StringBuilder(HEADER);
         for (var each : CASES) {
             // The first run loads classes and fills caches, at a cost that depends on the JDK and on earlier cases.
-            long warmUpEvents = each.run().applyAsLong(Files.createTempDirectory(directory, "warm-up"));
+            var warmUp = each.run().apply(Files.createTempDirectory(directory, "warm-up"));
 
             var out = Files.createTempDirectory(directory, "measured");
             long before = allocatedBytes();
-            long events = each.run().applyAsLong(out);
+            var counts = each.run().apply(out);
             long bytes = allocatedBytes() - before;
 
-            assertThat(events).as("events of the second run of %s", each.name()).isEqualTo(warmUpEvents);
+            assertThat(counts).as("counts of the second run of %s", each.name()).isEqualTo(warmUp);
             table.append(String.format(
-                    Locale.ROOT, "%-20s %,12d %,17d %9d%%\n", each.name(), events, bytes, each.tolerance()));
+                    Locale.ROOT,
+                    "%-20s %,12d %,12d %,17d %9d%%\n",
+                    each.name(),
+                    counts.events(),
+                    counts.steps(),
+                    bytes,
+                    each.tolerance()));
         }
         Files.writeString(file, table);
     }
@@ -104,16 +114,17 @@ final class GuardedCases {
     }
 
     /** Executes {@code ringsim run}, which also records the run and writes its report. */
-    private static long run(String scenario, long seed, Path out, String... options) {
+    private static Counts run(String scenario, long seed, Path out, String... options) {
         var command = Stream.of("run", scenario, "--seed=" + seed, "--out=" + out, "--format=json", "--progress=none");
-        var result =
-                CommandResult.with(Stream.concat(command, Stream.of(options)).toArray(String[]::new));
+        var runner = new CountingRunner();
+        var result = CommandResult.with(
+                runner, "", Stream.concat(command, Stream.of(options)).toArray(String[]::new));
 
         assertThat(result.exitCode()).as("%s", result).isZero();
-        return result.json().required("events").asLong();
+        return new Counts(result.json().required("events").asLong(), runner.steps());
     }
 
-    private static long passBetweenActors() {
+    private static Counts passBetweenActors() {
         var received = new AtomicInteger();
         try (var simulation = Simulation.seeded(42)) {
             var system = simulation.start("guard", Behaviors.<Ping>setup(context -> {
@@ -125,7 +136,7 @@ final class GuardedCases {
             simulation.run();
 
             assertThat(received).hasValue(MESSAGES);
-            return simulation.trace().events();
+            return new Counts(simulation.trace().events(), simulation.steps());
         }
     }
 
@@ -138,7 +149,7 @@ final class GuardedCases {
         });
     }
 
-    private static long passBetweenNodes(Channel.Guarantee guarantee) {
+    private static Counts passBetweenNodes(Channel.Guarantee guarantee) {
         var clock = new VirtualClock();
         var queue = new EventQueue(clock);
         var network = new SimulatedNetwork(clock, queue, Randomness.of(42), NetworkSettings.defaults());
@@ -159,6 +170,6 @@ final class GuardedCases {
         }
 
         assertThat(received).hasValue(MESSAGES);
-        return events;
+        return new Counts(events, events);
     }
 }

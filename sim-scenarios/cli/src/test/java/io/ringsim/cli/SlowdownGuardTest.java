@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compares the events and the allocated bytes of the {@link GuardedCases} with the recorded ones. It measures no time. */
+/** Compares the events, the loop steps and the allocated bytes of the {@link GuardedCases} with the recorded ones. It measures no time. */
 @Tag("nightly")
 class SlowdownGuardTest {
     private static final String UPDATE =
@@ -49,25 +49,28 @@ class SlowdownGuardTest {
         assertThat(events(measured, "bootstrap")).isLessThanOrEqualTo(40_000);
         assertThat(events(measured, "bootstrap-10x")).isLessThanOrEqualTo(2 * events(measured, "bootstrap"));
         assertThat(events(measured, "two-days")).isLessThanOrEqualTo(200_000);
-        assertThat(events(measured, "grow-under-load")).isLessThanOrEqualTo(1_000_000);
+        assertThat(requireNonNull(parse(measured).get("grow-under-load, loop steps"))
+                        .value())
+                .isLessThanOrEqualTo(1_000_000);
     }
 
     @Test
     void aChangeWithinTheToleranceIsAccepted() {
-        assertThat(differences("a 100 1,000 25%", "a 125 800 25%")).isEmpty();
+        assertThat(differences("a 100 200 1,000 25%", "a 125 250 800 25%")).isEmpty();
     }
 
     @Test
     void aLargerChangeInEitherDirectionIsReported() {
-        assertThat(differences("a 100 1,000 25%", "a 126 790 25%"))
+        assertThat(differences("a 100 200 1,000 25%", "a 126 400 790 25%"))
                 .containsExactly(
                         "a, allocated bytes: recorded 1,000, measured 790 (-21%)",
-                        "a, events: recorded 100, measured 126 (+26%)");
+                        "a, events: recorded 100, measured 126 (+26%)",
+                        "a, loop steps: recorded 200, measured 400 (+100%)");
     }
 
     @Test
     void aMissingAndAStaleCaseAreReported() {
-        assertThat(differences("old 1 2 25%", "new 1 2 25%"))
+        assertThat(differences("old 1 2 3 25%", "new 1 2 3 25%"))
                 .contains("new, events: not recorded", "old, events: recorded, but there is no such case");
     }
 
@@ -121,9 +124,10 @@ class SlowdownGuardTest {
         for (var line : table.lines().toList()) {
             if (!line.isBlank() && !line.startsWith("#")) {
                 var columns = line.replaceAll("[,%]", "").split(" +", -1);
-                long tolerance = Long.parseLong(columns[3]);
+                long tolerance = Long.parseLong(columns[4]);
                 costs.put(columns[0] + ", events", new Cost(Long.parseLong(columns[1]), tolerance));
-                costs.put(columns[0] + ", allocated bytes", new Cost(Long.parseLong(columns[2]), tolerance));
+                costs.put(columns[0] + ", loop steps", new Cost(Long.parseLong(columns[2]), tolerance));
+                costs.put(columns[0] + ", allocated bytes", new Cost(Long.parseLong(columns[3]), tolerance));
             }
         }
         return costs;

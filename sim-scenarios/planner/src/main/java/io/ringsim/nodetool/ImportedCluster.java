@@ -127,6 +127,11 @@ public final class ImportedCluster {
                 .orElse(List.of());
     }
 
+    /** Returns whether there are any {@link #alternatives}, without computing them. */
+    public boolean hasAlternatives() {
+        return estimate.isPresent() && estimate.get().samples() > 1;
+    }
+
     /** Returns a phrase that says how the tokens were estimated, or empty if the input listed them. */
     public Optional<String> tokenOrigin() {
         return estimate.map(estimated -> estimated.describe(tokens));

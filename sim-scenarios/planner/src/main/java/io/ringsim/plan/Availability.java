@@ -4,11 +4,13 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.Amounts;
 import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.TokenRing;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -103,18 +105,24 @@ public record Availability(String keyspace, List<Level> levels) {
     /** Analyses a keyspace. The time is linear in the number of tokens. */
     public static Availability of(Keyspace keyspace, TokenRing ring, Predicate<NodeId> isDown) {
         ReplicationStrategy strategy = keyspace.replication();
-        var shares = new LinkedHashMap<List<NodeId>, Double>();
+        var ranges = new ArrayList<Range>();
         double[] owned = ring.partitioner().owned(ring.tokens());
-        var down = ring.nodes().stream().filter(isDown).collect(Collectors.toSet());
-        int position = 0;
-        for (var token : ring.tokens()) {
-            List<NodeId> live = strategy.replicas(ring, token).stream()
-                    .filter(node -> !down.contains(node))
-                    .sorted()
-                    .toList();
-            shares.merge(live, owned[position++], Double::sum);
+        var members = new HashMap<NodeId, Member>();
+        for (NodeId node : ring.nodes()) {
+            if (!isDown.test(node)) {
+                members.put(node, new Member(members.size(), node, ring.location(node)));
+            }
         }
-        var analysis = new Analysis(ring, strategy, shares);
+        for (var token : ring.tokens()) {
+            var live = new ArrayList<Member>();
+            for (NodeId node : strategy.replicas(ring, token)) {
+                if (members.containsKey(node)) {
+                    live.add(members.get(node));
+                }
+            }
+            ranges.add(new Range(live, owned[ranges.size()]));
+        }
+        var analysis = new Analysis(ring, strategy, ranges);
         var levels = new ArrayList<Level>();
         for (var level : List.of(ConsistencyLevel.ONE, ConsistencyLevel.QUORUM, ConsistencyLevel.ALL)) {
             levels.add(analysis.level(level, ""));
@@ -158,10 +166,15 @@ public record Availability(String keyspace, List<Level> levels) {
         return String.join("; ", parts);
     }
 
-    /** The live replicas that count towards a level for a share of the data, of which {@code spare} may fail. */
-    private record Replicas(List<NodeId> live, int spare, double share) {}
+    /** A live node. Lists of similar names have colliding hash codes, so combinations of nodes use their numbers. */
+    private record Member(int number, NodeId node, Location location) {}
 
-    private record Analysis(TokenRing ring, ReplicationStrategy strategy, Map<List<NodeId>, Double> shares) {
+    private record Range(List<Member> live, double share) {}
+
+    /** The live replicas that count towards a level for a share of the data, of which {@code spare} may fail. */
+    private record Replicas(List<Member> live, int spare, double share) {}
+
+    private record Analysis(TokenRing ring, ReplicationStrategy strategy, List<Range> ranges) {
         Level level(ConsistencyLevel level, String datacenter) {
             boolean isEach = level == ConsistencyLevel.EACH_QUORUM;
             var required = new LinkedHashMap<String, Integer>();
@@ -170,23 +183,23 @@ public record Availability(String keyspace, List<Level> levels) {
                 required.put(scope, Math.max(1, counted.required(strategy, ring, scope)));
             }
             var sets = new ArrayList<Replicas>();
-            double unavailable = shares.isEmpty() ? 1 : 0;
-            for (var range : shares.entrySet()) {
+            var nodes = new LinkedHashMap<Integer, Member>();
+            double unavailable = ranges.isEmpty() ? 1 : 0;
+            for (var range : ranges) {
                 boolean fails = false;
                 for (var scope : required.entrySet()) {
-                    List<NodeId> live = in(scope.getKey(), range.getKey());
-                    sets.add(new Replicas(live, live.size() - scope.getValue(), range.getValue()));
+                    List<Member> live = in(scope.getKey(), range.live);
+                    live.forEach(member -> nodes.put(member.number, member));
+                    sets.add(new Replicas(live, live.size() - scope.getValue(), range.share));
                     fails |= live.size() < scope.getValue();
                 }
-                unavailable += fails ? range.getValue() : 0;
+                unavailable += fails ? range.share : 0;
             }
             int spare = sets.stream().mapToInt(Replicas::spare).min().orElse(-1);
-            Map<List<NodeId>, Double> breaking = breaking(sets, spare);
+            Map<Long, Double> breaking = breaking(sets, spare);
             var lost = breaking.values().stream()
                     .mapToDouble(share -> Math.min(1, share))
                     .summaryStatistics();
-            List<NodeId> nodes =
-                    sets.stream().flatMap(set -> set.live.stream()).distinct().toList();
             long count = nodes.size();
             return new Level(
                     level,
@@ -194,8 +207,9 @@ public record Availability(String keyspace, List<Level> levels) {
                     Math.min(1, unavailable),
                     Math.max(0, spare),
                     spare == 0
-                            ? breaking.keySet().stream()
-                                    .map(one -> one.get(0))
+                            ? nodes.values().stream()
+                                    .filter(member -> breaking.containsKey((long) member.number))
+                                    .map(Member::node)
                                     .sorted()
                                     .toList()
                             : List.of(),
@@ -204,35 +218,42 @@ public record Availability(String keyspace, List<Level> levels) {
                     breaking.isEmpty() ? 0 : lost.getMin(),
                     breaking.isEmpty() ? 0 : lost.getMax(),
                     spare > 0 && sets.stream().allMatch(this::survivesRack),
-                    (int) nodes.stream().map(ring::location).distinct().count());
+                    (int) nodes.values().stream()
+                            .map(Member::location)
+                            .distinct()
+                            .count());
         }
 
-        private List<NodeId> in(String datacenter, List<NodeId> nodes) {
+        private static List<Member> in(String datacenter, List<Member> nodes) {
             return datacenter.isEmpty()
                     ? nodes
                     : nodes.stream()
-                            .filter(node -> ring.location(node).datacenter().equals(datacenter))
+                            .filter(node -> node.location.datacenter().equals(datacenter))
                             .toList();
         }
 
         private boolean survivesRack(Replicas set) {
-            var racks = set.live.stream().map(ring::location).toList();
+            var racks = set.live.stream().map(Member::location).toList();
             return racks.stream().allMatch(rack -> Collections.frequency(racks, rack) <= set.spare);
         }
 
-        /** Returns the share that each smallest breaking combination of failures makes unavailable. */
-        private static Map<List<NodeId>, Double> breaking(List<Replicas> sets, int spare) {
-            var breaking = new LinkedHashMap<List<NodeId>, Double>();
+        /** Returns the share that each smallest breaking combination of failures makes unavailable, by the number of its node or pair. */
+        private Map<Long, Double> breaking(List<Replicas> sets, int spare) {
+            var breaking = new LinkedHashMap<Long, Double>();
             if (spare < 0 || spare >= MAX_COUNTED_FAILURES) {
                 return breaking;
             }
             for (Replicas set : sets) {
                 for (int i = 0; set.spare == spare && i < set.live.size(); i++) {
+                    long number = set.live.get(i).number;
                     if (spare == 0) {
-                        breaking.merge(List.of(set.live.get(i)), set.share, Double::sum);
+                        breaking.merge(number, set.share, Double::sum);
                     } else {
-                        for (NodeId other : set.live.subList(0, i)) {
-                            breaking.merge(List.of(other, set.live.get(i)), set.share, Double::sum);
+                        for (var other : set.live.subList(0, i)) {
+                            long pair = Math.min(number, other.number)
+                                            * ring.nodes().size()
+                                    + Math.max(number, other.number);
+                            breaking.merge(pair, set.share, Double::sum);
                         }
                     }
                 }

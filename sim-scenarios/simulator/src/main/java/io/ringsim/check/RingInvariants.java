@@ -8,12 +8,15 @@ import io.ringsim.deployment.StreamLedger;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Replace;
+import io.ringsim.plan.Topology;
 import io.ringsim.ring.Improvement;
+import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.NodeSet;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.Status;
 import io.ringsim.ring.Token;
+import io.ringsim.ring.TokenRing;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.storage.Coverage;
 import io.ringsim.verdict.CheckResult;
@@ -268,23 +271,38 @@ public final class RingInvariants {
         return ofEveryReplica(ring, nodes, DataLocator::foreign);
     }
 
+    /**
+     * Returns whether a replica lacks data in a topology, which the nodes need not know yet. Does not run the simulation.
+     */
+    public static boolean lacksData(RunningRing ring, Topology topology) {
+        Predicate<NodeId> hasDisk = node -> !ring.node(node).hasLostDisk();
+        return !holds(ofEveryReplica(ring, topology.ring(), topology.keyspaces(), hasDisk, DataLocator::missing));
+    }
+
     private static CheckResult ofEveryReplica(RunningRing ring, Predicate<NodeId> nodes, DataLocator.DiskCheck check) {
+        return referenceView(ring)
+                .map(view -> ofEveryReplica(ring, view.ring(), ring.keyspaces(), nodes, check))
+                .orElseGet(RingInvariants::noRunningMember);
+    }
+
+    private static CheckResult ofEveryReplica(
+            RunningRing ring,
+            TokenRing members,
+            List<Keyspace> keyspaces,
+            Predicate<NodeId> nodes,
+            DataLocator.DiskCheck check) {
         var tally = new CheckTally();
-        var view = referenceView(ring);
-        if (view.isEmpty()) {
-            return noRunningMember();
-        }
-        for (var keyspace : ring.keyspaces()) {
+        for (var keyspace : keyspaces) {
             var tables = ring.design().tablesOf(keyspace.name()).stream()
                     .filter(table -> !ring.design().isEmpty(table))
                     .toList();
-            var ranges = PlacementCheck.ranges(keyspace, view.get().ring());
-            for (var node : view.get().ring().nodes().stream().filter(nodes).toList()) {
+            var ranges = PlacementCheck.ranges(keyspace, members);
+            for (var node : members.nodes().stream().filter(nodes).toList()) {
                 var owned = Coverage.of(ranges.getOrDefault(node, List.of()));
                 var disk = ring.node(node).disk();
 
                 tables.forEach(table -> check.violation(
-                                new DataLocator(ring, view.get().ring(), keyspace.replication(), table), node, owned)
+                                new DataLocator(ring, members, keyspace.replication(), table), node, owned)
                         .ifPresent(tally::violation));
                 if (disk.damage().isPresent()) {
                     tally.skip(node + " has a corrupt table");

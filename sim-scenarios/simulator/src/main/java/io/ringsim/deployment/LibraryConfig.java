@@ -10,6 +10,15 @@ public final class LibraryConfig {
     /** The libraries' {@code reference.conf} files, without {@code application.conf} and overriding system properties. */
     public static final Config DEFAULTS = of(ConfigFactory.systemProperties());
 
+    /**
+     * The defaults for a ring without Akka Cluster. Two of Akka's timers would fire all the time in a long run, although the
+     * serializer is unused, and a simulated dispatcher has no threads to shut down.
+     */
+    static final Config WITHOUT_CLUSTER = ConfigFactory.parseString("""
+        akka.cluster.distributed-data.serializer-cache-time-to-live = 365d
+        akka.actor.default-dispatcher.shutdown-timeout = 365d
+        """).withFallback(DEFAULTS);
+
     private LibraryConfig() {}
 
     /**

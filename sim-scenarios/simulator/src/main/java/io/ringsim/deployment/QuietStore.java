@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>The request for the node's load waits until the steady state ends. Under writes, the load changes every minute,
  *       and its broadcast would keep gossip from ever being quiet. Peers use it only to choose a token in profile 0.6.
- *   <li>The periodic checks of the storage engine wait for the next command, but at most five minutes.
+ *   <li>The periodic checks of the storage engine, and the fsyncs of a commit log without new entries, wait for the next
+ *       command other than a read, but at most five minutes.
  * </ul>
  */
 final class QuietStore extends BehaviorInterceptor<Command, Command> {
@@ -65,7 +66,7 @@ final class QuietStore extends BehaviorInterceptor<Command, Command> {
     @Override
     public Behavior<Command> aroundReceive(
             TypedActorContext<Command> same, Command command, ReceiveTarget<Command> store) {
-        if (timer != null) {
+        if (timer != null && !(command instanceof LocalStore.Read)) {
             timer.cancel();
             timer = null;
             checks.forEach(Runnable::run);

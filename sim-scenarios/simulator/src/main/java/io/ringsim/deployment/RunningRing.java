@@ -76,9 +76,6 @@ import java.util.function.UnaryOperator;
  */
 public final class RunningRing implements AutoCloseable {
 
-    /** The interval of an empty event. Conditions, samples and pace are evaluated after events, and an idle ring has none. */
-    private static final Duration IDLE_TICK = Duration.ofMillis(100);
-
     private static final Duration INSTANT = Duration.ofNanos(1);
 
     /** The delay before a process that has ended by itself is started again. */
@@ -111,6 +108,7 @@ public final class RunningRing implements AutoCloseable {
     private final BackgroundTraffic traffic;
     private final StreamPacer pacer;
     private final SteadyState steadyState = new SteadyState(this::now);
+    private final IdleTick idleTick;
     private final long seed;
     private final Map<Latency, LatencySampler> requestTimes = new HashMap<>();
     private BiFunction<NodeId, Location, RingSettings> overrides;
@@ -143,12 +141,14 @@ public final class RunningRing implements AutoCloseable {
         this.system = simulation.start(
                 "ringsim",
                 Guardian.create(this::onNodeEvent, this::onNotStarted),
-                hasHosts() ? HostConfigs.SIMULATED.withFallback(LibraryConfig.DEFAULTS) : LibraryConfig.DEFAULTS);
+                hasHosts()
+                        ? HostConfigs.SIMULATED.withFallback(LibraryConfig.DEFAULTS)
+                        : LibraryConfig.WITHOUT_CLUSTER);
         this.traffic = new BackgroundTraffic(this);
         steadyState.onEnd(traffic::onLoadChanged);
         steadyState.onEnd(() -> nodes.values().forEach(RingNode::onSteadyStateEnded));
         this.overrides = (node, location) -> settings;
-        simulation.events().scheduleEvery(IDLE_TICK.toNanos(), IDLE_TICK.toNanos(), () -> {});
+        this.idleTick = new IdleTick(simulation.events(), steadyState);
     }
 
     /**
@@ -384,6 +384,17 @@ public final class RunningRing implements AutoCloseable {
     /** Replaces the shortcuts, of which only large steps are on by default. Call this before the ring starts. */
     public void useShortcuts(Set<Shortcut> allowed) {
         shortcuts = allowed;
+        if (!uses(Shortcut.SKIP_STEADY_UPDATES)) {
+            limitIdleTick(Duration.ZERO);
+        }
+    }
+
+    /**
+     * Limits the time between two evaluations of a {@link #runUntil} condition in a steady state, which otherwise grows from
+     * 100 ms to at most 30 s. A limit below 100 ms counts as 100 ms. Call this before the steady state begins.
+     */
+    public void limitIdleTick(Duration limit) {
+        idleTick.limit(limit);
     }
 
     /**

@@ -115,7 +115,7 @@ final class SharedSystem implements Deployment, Subsystems {
         var known = List.copyOf(peers);
         memberships.preload(known);
         if (memberships instanceof Gossip gossip && ring.uses(Shortcut.SKIP_QUIET_GOSSIP)) {
-            gossip.skipQuietRoundsAfter(SteadyState.SHORT_RUN);
+            gossip.skipQuietRoundsAfter(SteadyState.isLongRun(ring.design()) ? Duration.ZERO : SteadyState.SHORT_RUN);
         }
         var founders = design.members().stream()
                 .filter(member -> ring.mayVote(member.node()))

@@ -1,5 +1,6 @@
 package io.ringsim.deployment;
 
+import io.ringsim.setup.RingDesign;
 import io.ringsim.setup.Shortcut;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,8 +13,11 @@ import java.util.function.Supplier;
  * background traffic. Not thread-safe.
  */
 public final class SteadyState {
-    /** The first part of a run, which is never steady. A short run is cheap, and its trace shows every message. */
+    /** The first part of a run, which is never steady. A short run is cheap, and its trace shows every message; but see {@link #isLongRun}. */
     public static final Duration SHORT_RUN = Duration.ofMinutes(10);
+
+    /** The data that one node streams in about a {@link #SHORT_RUN} at the default throttle of 24 MiB/s. */
+    private static final long SHORT_RUN_BYTES = 16L << 30;
 
     private final Supplier<Duration> clock;
     private final List<Runnable> listeners = new ArrayList<>();
@@ -21,6 +25,15 @@ public final class SteadyState {
 
     SteadyState(Supplier<Duration> clock) {
         this.clock = clock;
+    }
+
+    /** Returns whether the average member has more data than it can stream in a {@link #SHORT_RUN}. */
+    static boolean isLongRun(RingDesign design) {
+        double bytes = design.tables().stream()
+                .flatMap(table -> table.bytes().values().stream())
+                .mapToDouble(Long::doubleValue)
+                .sum();
+        return bytes / design.members().size() > SHORT_RUN_BYTES;
     }
 
     /** Returns the time since the last change, or zero during the {@link #SHORT_RUN}. */

@@ -38,7 +38,7 @@ final class StreamPacer implements Pacer {
     private static final int STEPS = 100;
 
     /** The end of each step recomputes the rates of all streams, so many concurrent streams share this number of steps. */
-    private static final int STEPS_OF_ALL = 1_200;
+    private static final int STEPS_OF_ALL = 240;
 
     private static final long STEP_BYTES_MIN = 32 << 20;
 

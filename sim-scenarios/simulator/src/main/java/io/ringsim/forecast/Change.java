@@ -1,5 +1,6 @@
 package io.ringsim.forecast;
 
+import io.ringsim.history.OperationFacts;
 import io.ringsim.operation.Cleanup;
 import io.ringsim.plan.Topology;
 import io.ringsim.ring.NodeId;
@@ -185,8 +186,10 @@ public record Change(String name, Kind kind, Scenario scenario, int first, int c
         return with(scenario.withTimeline(steps));
     }
 
-    /** Returns the change with some of its steps. */
-    Change only(Predicate<Step> isKept) {
+    /** Returns the change without some of its steps. Other steps can be equal to them, so identity counts. */
+    @SuppressWarnings("ReferenceEquality")
+    Change without(List<Step> omitted) {
+        Predicate<Step> isKept = step -> omitted.stream().noneMatch(other -> other == step);
         var steps = scenario.timeline();
         int position = (int) steps.subList(0, first).stream().filter(isKept).count();
         return new Change(
@@ -239,7 +242,7 @@ public record Change(String name, Kind kind, Scenario scenario, int first, int c
         return with(simple);
     }
 
-    private boolean isLarge() {
+    boolean isLarge() {
         return scenario.nodes().size() > SMALL_RING;
     }
 
@@ -268,22 +271,21 @@ public record Change(String name, Kind kind, Scenario scenario, int first, int c
     /**
      * Returns the change, followed by a cleanup of each of the nodes.
      *
-     * @param last the operation that ends last
+     * @param last the operation that has ended last
+     * @param now the time since which no operation is left
      */
-    Change withCleanup(List<NodeId> nodes, Plan last, Consumer<String> notes) {
+    Change withCleanup(List<NodeId> nodes, OperationFacts last, Duration now) {
         var steps = new ArrayList<>(scenario.timeline());
-        boolean isInOrder = last.facts().step().equals(Optional.of(steps.get(steps.size() - 1)));
+        boolean isInOrder = last.step().equals(Optional.of(steps.get(steps.size() - 1)))
+                && last.operation().ended().equals(Optional.of(now));
         Step.Start start = isInOrder
                 ? new Step.After(Step.PREVIOUS, PAUSE, Optional.empty())
-                : new Step.At(Duration.ofSeconds(last.run().ended().plus(PAUSE).toSeconds()));
+                : new Step.At(Duration.ofSeconds(now.plus(PAUSE).toSeconds()));
         for (NodeId node : nodes) {
             steps.add(new Step(start, new OperatorAction.Requested(new Cleanup(node))));
             start = isLarge()
                     ? new Step.With(Step.PREVIOUS, Duration.ZERO, Optional.empty())
                     : new Step.After(Step.PREVIOUS, Duration.ZERO, Optional.empty());
-        }
-        if (isLarge() && nodes.size() > 1) {
-            notes.accept("the simulation cleans up all nodes at once, and the plan adds up their times");
         }
         return new Change(name, kind, scenario.withTimeline(steps), first, nodes.size());
     }
@@ -305,6 +307,27 @@ public record Change(String name, Kind kind, Scenario scenario, int first, int c
         return kind == Kind.SEQUENCE
                 ? !works
                 : isSubject(step) && (works || step.retry().isEmpty());
+    }
+
+    /**
+     * Returns whether the outcome can depend on the durations of the steps: clients compete with them, or some step does
+     * not wait for the end of the previous one. Nodes that are down throughout do not count.
+     */
+    boolean dependsOnTiming() {
+        boolean isFirst = true;
+        for (var step : scenario.timeline()) {
+            if (step.node().map(Change::crash).equals(Optional.of(step))) {
+                continue;
+            }
+            boolean followsPrevious = step.start() instanceof Step.After after
+                    && after.step().equals(Step.PREVIOUS)
+                    && after.guard().isEmpty();
+            if (step.action() instanceof Fault || !(isFirst || followsPrevious)) {
+                return true;
+            }
+            isFirst = false;
+        }
+        return scenario.hasBackgroundTraffic() || !scenario.workloads().isEmpty();
     }
 
     /** Returns whether a joining node's tokens depend on the seed. */

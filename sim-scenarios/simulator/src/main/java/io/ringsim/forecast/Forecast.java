@@ -5,6 +5,7 @@ import io.ringsim.history.EmptySources;
 import io.ringsim.history.Risks;
 import io.ringsim.host.Profile;
 import io.ringsim.input.BadInput;
+import io.ringsim.metric.Period;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.OperationKind;
 import io.ringsim.operation.Rebuild;
@@ -25,17 +26,16 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The prediction for a whole change, from several simulations of its scenario. The first finds where the change ends and
- * which nodes need a cleanup. The second has those cleanups, and gives every number except the spread. The others vary the
+ * The prediction for a whole change, from one simulation of its scenario. On request, further simulations vary the
  * uncertain inputs: the amount of data, and the tokens.
  *
  * @param likely the simulation with the inputs as given
- * @param variations the simulations with less and with more data; empty if the change does not work
- * @param samples the spread of the results, if tokens are random or fitted
+ * @param variations the simulations with less and then with more data; empty unless requested
+ * @param samples the spread of the results, if requested and the tokens are random or fitted
+ * @param unknowns the outcomes that were not simulated, and could differ from the verdict
  * @param remedy the forecast of a change that avoids the failure of this one, if RingSim knows such a change
  */
 public record Forecast(
@@ -44,6 +44,7 @@ public record Forecast(
         Optional<Samples> samples,
         List<String> warnings,
         List<String> notes,
+        List<String> unknowns,
         Optional<Forecast> remedy) {
     /** The factor of the data for the low duration. A real join streamed 83% of what the loads predicted. */
     private static final double LOW = 0.8;
@@ -60,10 +61,24 @@ public record Forecast(
 
     private static final int SMALL_RING = 1_000;
 
+    /** The extent of a forecast. Each includes the ones before it. */
+    public enum Scope {
+        /** One simulation, which ends with the change. */
+        CHANGE,
+        /** The simulation continues with the cleanups. */
+        CLEANUPS,
+        /** Further simulations have less data, more data, and other tokens. */
+        VARIATIONS
+    }
+
     public record Durations(Duration low, Duration likely, Duration high) {
-        static Durations of(Duration likely, List<Duration> varied) {
+        /** Returns the range of the simulated durations, and of the steps' time on data multiplied by both factors. */
+        static Durations of(Duration likely, List<Plan> steps, List<Duration> varied) {
+            var periods = steps.stream().flatMap(step -> step.dataPeriods().stream());
+            long dataMillis = Period.total(Period.union(periods.toList())).toMillis();
             var all = new ArrayList<>(varied);
-            all.add(likely);
+            all.add(likely.plusMillis((long) ((LOW - 1) * dataMillis)));
+            all.add(likely.plusMillis((long) ((HIGH - 1) * dataMillis)));
             return new Durations(Collections.min(all), likely, Collections.max(all));
         }
     }
@@ -97,39 +112,59 @@ public record Forecast(
      * @throws BadInput if the change has no operation, or its simulation reaches a limit
      * @throws java.util.concurrent.CancellationException if a run is interrupted
      */
-    public static Forecast of(Change written, LoadedRing ring, Rehearsal.Runner runner) {
+    public static Forecast of(Change written, LoadedRing ring, Scope scope, Rehearsal.Runner runner) {
         requireOperations(written.scenario(), ring);
-        return of(written, ring, runner, true);
+        return of(written, ring, scope, runner, false);
     }
 
-    private static Forecast of(Change written, LoadedRing ring, Rehearsal.Runner runner, boolean isFinal) {
+    private static Forecast of(
+            Change written, LoadedRing ring, Scope scope, Rehearsal.Runner runner, boolean isRemedy) {
         var notes = new LinkedHashSet<String>();
         Change change = written.simplified(notes::add);
-        var first = Rehearsal.of(change, runner, "the change", false);
-        var otherSizes = new ArrayList<Supplier<Rehearsal>>();
-        if (first.works()) {
-            otherSizes.add(Rehearsal.start(change.withDataTimes(HIGH), runner, "high estimate"));
-            otherSizes.add(Rehearsal.start(change.withDataTimes(LOW), runner, "low estimate"));
-            notes.add(
-                    "low: a fifth of each load is obsolete, and is not streamed; high: twice the data, which takes as long as half of every rate");
+        var likely =
+                Rehearsal.of(change, scope != Scope.CHANGE, runner, isRemedy ? "the remedy" : "the change", !isRemedy);
+
+        boolean varies = scope == Scope.VARIATIONS;
+        var variations = new ArrayList<Rehearsal>();
+        if (varies && (likely.works() || change.dependsOnTiming())) {
+            variations.add(Rehearsal.of(change.withDataTimes(LOW), false, runner, "low estimate", false));
+            variations.add(Rehearsal.of(change.withDataTimes(HIGH), false, runner, "high estimate", false));
         }
-        var otherTokens = startSamples(change, ring, runner);
+        var samples = varies ? sample(change, likely, ring, runner) : Optional.<Samples>empty();
+        var unknowns = varies ? List.<String>of() : unknowns(change, ring);
 
-        // A cleanup would delete the old copies of the data that the new replicas lack.
-        boolean mayCleanUp = first.works() && first.withoutData().isEmpty();
-        var whole =
-                mayCleanUp ? first.change().withCleanup(first.needCleanup(), first.last(), notes::add) : first.change();
-        var likely = Rehearsal.of(whole, runner, "final run", isFinal);
-
-        var variations = otherSizes.stream().map(Supplier::get).toList();
-        var runs = new ArrayList<>(List.of(first));
-        otherTokens.forEach(sample -> runs.add(sample.get()));
-        var samples = otherTokens.isEmpty() ? Optional.<Samples>empty() : Optional.of(Samples.of(runs));
+        if (likely.works()) {
+            notes.add(
+                    "low and high multiply the time of streams, repairs and cleanups by 0.8 (a fifth of the data is obsolete) and by 2 (all rates are halved)"
+                            + (varies ? ", and include the variations that work" : "; they are not simulated"));
+        }
+        if (change.isLarge() && likely.cleanup().size() > 1) {
+            notes.add("the simulation cleans up all nodes at once, and the plan adds up their times");
+        }
+        if (change.kind() == Change.Kind.TIMELINE && !likely.cleanup().isEmpty()) {
+            notes.add("the verdict assumes that the cleanups, which the timeline lacks, follow its last operation");
+        }
         addAdvice(likely, notes);
-        var remedy = withSourceDatacenter(likely).filter(any -> isFinal).map(better -> of(better, ring, runner, false));
+        var remedy = withSourceDatacenter(likely)
+                .filter(any -> !isRemedy)
+                .map(better -> of(better, ring, scope, runner, true));
         var warnings = new LinkedHashSet<>(warnings(likely, variations, samples, ring));
         remedy.ifPresent(better -> warnings.addAll(better.warnings()));
-        return new Forecast(likely, variations, samples, List.copyOf(warnings), List.copyOf(notes), remedy);
+        return new Forecast(
+                likely, List.copyOf(variations), samples, List.copyOf(warnings), List.copyOf(notes), unknowns, remedy);
+    }
+
+    private static List<String> unknowns(Change change, LoadedRing ring) {
+        var unknowns = new ArrayList<String>();
+        if (change.hasRandomTokens() || ring.hasFittedTokens()) {
+            unknowns.add("whether other tokens change the verdict, since these are "
+                    + (change.hasRandomTokens() ? "random" : "fitted"));
+        }
+        if (change.dependsOnTiming()) {
+            unknowns.add(
+                    "whether slower or faster steps change the verdict, given the traffic, faults or concurrent steps");
+        }
+        return List.copyOf(unknowns);
     }
 
     private static void requireOperations(Scenario scenario, LoadedRing ring) {
@@ -184,6 +219,20 @@ public record Forecast(
             }
         }
         warnings.addAll(RunWarnings.of(likely.result().withWarnings(List.of())));
+        for (int i = 0; i < variations.size(); i++) {
+            var varied = variations.get(i);
+            if (varied.works() != likely.works()) {
+                var amount = "with " + (i == 0 ? "a fifth less" : "twice the") + " data";
+                warnings.add(
+                        varied.works()
+                                ? "the change works " + amount + ", on disks that never fill up"
+                                : "the outcome depends on the timing: " + amount + ", "
+                                        + varied.failures().get(0));
+            }
+        }
+        samples.filter(all -> all.failing > 0 && all.failing < all.count)
+                .ifPresent(all -> warnings.add(
+                        "the outcome depends on the tokens: " + all.failing + " of " + all.count + " samples fail"));
         if (!likely.works()) {
             return warnings;
         }
@@ -197,12 +246,6 @@ public record Forecast(
                     .filter(plan -> !plan.verdict().works())
                     .forEach(plan -> warnings.add(plan.label() + ": " + plan.reason()));
         }
-        if (!variations.stream().allMatch(Rehearsal::works)) {
-            warnings.add("the outcome depends on the timing: the change fails if its steps take more or less time");
-        }
-        samples.filter(all -> all.failing > 0)
-                .ifPresent(all -> warnings.add(
-                        "the outcome depends on the tokens: " + all.failing + " of " + all.count + " samples fail"));
         return warnings;
     }
 
@@ -219,21 +262,21 @@ public record Forecast(
         }
     }
 
-    /** Starts the simulations with other tokens; none if all tokens are known. */
-    private static List<Supplier<Rehearsal>> startSamples(Change change, LoadedRing ring, Rehearsal.Runner runner) {
+    /** Simulates the change with other tokens. Returns empty if all tokens are known. */
+    private static Optional<Samples> sample(Change change, Rehearsal likely, LoadedRing ring, Rehearsal.Runner runner) {
         var rings = ring.samples();
         int work = change.scenario().timeline().size()
                 * Math.max(SMALL_RING, ring.view().ring().size());
         int count = Math.min(
                 change.hasRandomTokens() ? MAX_SAMPLES : Math.min(MAX_SAMPLES, rings.size()),
                 Math.max(MIN_SAMPLES, SAMPLE_BUDGET / work));
-        var started = new ArrayList<Supplier<Rehearsal>>();
+        var runs = new ArrayList<>(List.of(likely));
         for (int i = 1; i < count; i++) {
             var other = change.on(
                     rings.get(i % rings.size()).view().ring(), change.scenario().seed() + i);
-            started.add(Rehearsal.start(other, runner, "sample " + (i + 1) + " of " + count));
+            runs.add(Rehearsal.of(other, true, runner, "sample " + (i + 1) + " of " + count, false));
         }
-        return started;
+        return count == 1 ? Optional.empty() : Optional.of(Samples.of(runs));
     }
 
     /** Returns the change as it was simulated, with its cleanups. */
@@ -289,8 +332,9 @@ public record Forecast(
     public Durations duration() {
         return Durations.of(
                 likely.duration(),
+                plans(),
                 variations.stream()
-                        .filter(Rehearsal::works)
+                        .filter(run -> run.works() && likely.works())
                         .map(Rehearsal::duration)
                         .toList());
     }
@@ -299,11 +343,11 @@ public record Forecast(
     public Durations duration(int step) {
         var varied = new ArrayList<Duration>();
         for (var run : variations) {
-            if (run.works() && run.steps().size() == plans().size()) {
+            if (run.works() && likely.works() && run.steps().size() == plans().size()) {
                 varied.add(run.steps().get(step).duration());
             }
         }
-        return Durations.of(plans().get(step).duration(), varied);
+        return Durations.of(plans().get(step).duration(), List.of(plans().get(step)), varied);
     }
 
     /** Returns the time to clean up one node after another. */

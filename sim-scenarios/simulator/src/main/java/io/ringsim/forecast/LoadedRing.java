@@ -113,6 +113,11 @@ public record LoadedRing(
         return cluster.map(ImportedCluster::hasRealTokens).orElse(true);
     }
 
+    /** Returns whether {@link #samples} has further rings, without computing them. */
+    public boolean hasFittedTokens() {
+        return cluster.map(ImportedCluster::hasAlternatives).orElse(false);
+    }
+
     public boolean knowsOwnership(Keyspace keyspace) {
         return cluster.map(real -> real.knowsOwnership(keyspace)).orElse(true);
     }

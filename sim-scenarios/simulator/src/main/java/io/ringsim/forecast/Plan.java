@@ -5,9 +5,12 @@ import io.ringsim.deployment.RingOperation;
 import io.ringsim.history.Limit;
 import io.ringsim.history.OperationFacts;
 import io.ringsim.history.RunResult;
+import io.ringsim.metric.Period;
 import io.ringsim.operation.Alter;
 import io.ringsim.operation.Bootstrap;
+import io.ringsim.operation.Cleanup;
 import io.ringsim.operation.Move;
+import io.ringsim.operation.Repair;
 import io.ringsim.operation.Request;
 import io.ringsim.plan.Topology;
 import io.ringsim.ring.NodeId;
@@ -104,6 +107,17 @@ public record Plan(
 
     public Duration duration() {
         return run.ended().minus(run.started());
+    }
+
+    /** Returns the periods whose length is proportional to the amount of data. They can overlap. */
+    List<Period> dataPeriods() {
+        if (operation().is(Cleanup.class) || operation().is(Repair.class)) {
+            return List.of(new Period(run.started(), run.ended()));
+        }
+        return run.sessions().stream()
+                .filter(session -> session.bytesSent() + session.bytesReceived() > 0)
+                .map(session -> new Period(session.started(), Collections.min(List.of(session.ended(), run.ended()))))
+                .toList();
     }
 
     /** Returns what the operation has spent its time on, the longest part first. */

@@ -1,5 +1,8 @@
 package io.ringsim.forecast;
 
+import io.ringsim.check.ErrorChecks;
+import io.ringsim.check.RingInvariants;
+import io.ringsim.check.operation.EmptyReplicas;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.history.OperationFacts;
 import io.ringsim.history.RunListener;
@@ -7,25 +10,27 @@ import io.ringsim.history.RunResult;
 import io.ringsim.network.Channel;
 import io.ringsim.network.WireMessage;
 import io.ringsim.network.simulated.NetworkObserver;
+import io.ringsim.operation.Cleanup;
+import io.ringsim.plan.Topology;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.movement.Transfer;
-import io.ringsim.scenario.Step;
+import io.ringsim.scenario.Scenario;
 import io.ringsim.storage.Coverage;
 import io.ringsim.streaming.StreamMessage;
+import io.ringsim.verdict.CheckResult;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Watches one run of a change, and turns its operations into {@link Plan}s. Like an operator, it starts no further step
- * once the change is over. Not thread-safe.
+ * once the change is over, and then cleans up the nodes that have lost ranges. Not thread-safe.
  */
 final class PlanRecorder implements RunListener, NetworkObserver {
     private record Pair(NodeId from, NodeId to) {
@@ -42,20 +47,25 @@ final class PlanRecorder implements RunListener, NetworkObserver {
         private int files;
     }
 
-    private final Change change;
     private final List<OperationFacts> ended = new ArrayList<>();
     private final Map<Flow, List<StreamMessage.File>> files = new HashMap<>();
-    private final Set<Step> started = Collections.newSetFromMap(new IdentityHashMap<>());
-    private final Set<Step> leftOut = Collections.newSetFromMap(new IdentityHashMap<>());
+    private Change change;
+    private Optional<RunningRing> ring = Optional.empty();
+    private final boolean cleansUp;
     private boolean isOver;
 
-    PlanRecorder(Change change) {
+    /** Whether an operation has ended since cleanups were last considered. */
+    private boolean mayNeedCleanup;
+
+    PlanRecorder(Change change, boolean cleansUp) {
         this.change = change;
+        this.cleansUp = cleansUp;
     }
 
     @Override
-    public void onRing(RunningRing ring) {
-        ring.network().observe(this);
+    public void onRing(RunningRing started) {
+        ring = Optional.of(started);
+        started.network().observe(this);
     }
 
     @Override
@@ -67,25 +77,75 @@ final class PlanRecorder implements RunListener, NetworkObserver {
     }
 
     @Override
-    public boolean onStep(Step step) {
-        boolean starts = !isOver || change.isCleanup(step);
-        (starts ? started : leftOut).add(step);
-        return starts;
-    }
-
-    @Override
     public void onOperation(OperationFacts facts) {
         ended.add(facts);
+        mayNeedCleanup = cleansUp;
         if (facts.step().isPresent()) {
             isOver |= change.endsWith(facts.step().get(), PlanVerdict.of(facts).works());
         }
     }
 
-    /** Returns the change without the steps that this run has left out or never reached. */
+    @Override
+    public Optional<Scenario> amend(Timeline timeline) {
+        if (change.cleanups() > 0) {
+            return Optional.empty();
+        }
+        if (isOver && !timeline.pending().isEmpty()) {
+            change = change.without(timeline.pending());
+            return Optional.of(change.scenario());
+        }
+        if (!mayNeedCleanup || timeline.hasOperationsLeft()) {
+            return Optional.empty();
+        }
+        mayNeedCleanup = false;
+        var last = ended.get(ended.size() - 1);
+        var nodes = needCleanup(last.after());
+        if (nodes.isEmpty() || !mayCleanUp(last.after())) {
+            return Optional.empty();
+        }
+        change = change.withCleanup(nodes, last, ring.orElseThrow().now());
+        return Optional.of(change.scenario());
+    }
+
+    /** Returns the live members that have lost ranges since their last cleanup, or none if the change has failed. */
+    private List<NodeId> needCleanup(Topology end) {
+        var nodes = new TreeSet<NodeId>();
+        for (var attempts : OperationFacts.byOperation(ended)) {
+            var facts = lastOf(attempts);
+            if (change.kind() == Change.Kind.OPERATION
+                    && facts.step().filter(change::isSubject).isEmpty()) {
+                continue;
+            }
+            if (!PlanVerdict.of(facts).works()) {
+                return List.of();
+            }
+            if (facts.operation().is(Cleanup.class)) {
+                nodes.remove(facts.operation().node());
+            } else {
+                nodes.addAll(facts.before().losersIn(facts.after()));
+            }
+        }
+        nodes.removeIf(node -> !end.ring().isMember(node) || !end.isUp(node));
+        return List.copyOf(nodes);
+    }
+
+    /** A cleanup would delete the old copies of the data that a new replica lacks. */
+    private boolean mayCleanUp(Topology end) {
+        var emptyReplicas = EmptyReplicas.addTo(CheckResult.of(0, List.of()), ended);
+        return RingInvariants.holds(emptyReplicas)
+                && ErrorChecks.filledDisk(ring.orElseThrow()).isEmpty()
+                && !RingInvariants.lacksData(ring.orElseThrow(), end);
+    }
+
+    /** Returns the facts of the last attempt, with the step of the first. */
+    private static OperationFacts lastOf(List<OperationFacts> attempts) {
+        var last = attempts.get(attempts.size() - 1);
+        return last.withStep(attempts.get(0).step().or(last::step));
+    }
+
+    /** Returns the change without the steps that this run has cancelled, and with its cleanups. */
     Change asRun() {
-        return leftOut.isEmpty()
-                ? change
-                : change.only(step -> started.contains(step) || (step.ifPresent() && !leftOut.contains(step)));
+        return change;
     }
 
     /** Returns the operations in the order of their start. */
@@ -95,12 +155,11 @@ final class PlanRecorder implements RunListener, NetworkObserver {
             var sessions = new ArrayList<RunResult.SessionRun>();
             attempts.forEach(attempt ->
                     sessions.addAll(result.operations().get(attempt.index()).sessions()));
-            var first = attempts.get(0);
-            var last = attempts.get(attempts.size() - 1);
+            var last = lastOf(attempts);
             var run = result.operations()
                     .get(last.index())
-                    .since(first.operation().started(), sessions);
-            plans.add(plan(last.withStep(first.step().or(last::step)), run, attempts.size()));
+                    .since(attempts.get(0).operation().started(), sessions);
+            plans.add(plan(last, run, attempts.size()));
         }
         return plans;
     }

@@ -8,7 +8,6 @@ import io.ringsim.input.BadInput;
 import io.ringsim.metric.Period;
 import io.ringsim.operation.Cleanup;
 import io.ringsim.operation.OperationKind.Effect;
-import io.ringsim.plan.Topology;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.verdict.Violation;
@@ -21,13 +20,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
  * One simulation of a change.
  *
- * @param change the change without the steps that were left out after its end
+ * @param change the change without the steps that were cancelled after its end, and with its cleanups
  * @param steps the operations that the command asks about; not empty
  * @param cleanup the cleanups that follow the change
  */
@@ -51,14 +49,9 @@ public record Rehearsal(Change change, RunResult result, List<Plan> steps, List<
          * Runs a scenario with its own seed, and blocks until the run has ended.
          *
          * @param purpose a few words for the progress display
-         * @param isFinal whether the plan reports this run
+         * @param isReported whether the plan reports this run
          */
-        RunResult run(Scenario scenario, RunListener listener, String purpose, boolean isFinal);
-
-        /** Starts a run that is not final, on another thread or when its result is needed. The supplier blocks. */
-        default Supplier<RunResult> start(Scenario scenario, RunListener listener, String purpose) {
-            return () -> run(scenario, listener, purpose, false);
-        }
+        RunResult run(Scenario scenario, RunListener listener, String purpose, boolean isReported);
     }
 
     public Rehearsal {
@@ -70,32 +63,22 @@ public record Rehearsal(Change change, RunResult result, List<Plan> steps, List<
      * Simulates a change.
      *
      * @throws CancellationException if the run is interrupted
-     * @throws BadInput if the run reaches a limit of the scenario, or no operation starts
+     * @throws BadInput if no operation starts, or the reported run reaches a limit; in another run, its step fails
      */
-    static Rehearsal of(Change change, Runner runner, String purpose, boolean isFinal) {
-        var recorder = new PlanRecorder(change);
-        var result = runner.run(change.scenario(), recorder, purpose, isFinal);
-        if (result.endedBy(EarlyEnd.Kind.LIMIT)) {
+    static Rehearsal of(Change given, boolean cleansUp, Runner runner, String purpose, boolean isReported) {
+        var recorder = new PlanRecorder(given, cleansUp);
+        var result = runner.run(given.scenario(), recorder, purpose, isReported);
+        if (isReported && result.endedBy(EarlyEnd.Kind.LIMIT)) {
             throw BadInput.in(
                     "plan",
                     "the simulation has no result, because "
                             + result.earlyEnd().orElseThrow().reason(),
                     "raise limits: in the scenario, or look for a step that is retried for ever");
         }
-        return of(change, recorder, result);
-    }
-
-    /** Starts to simulate a change. The supplier blocks, and throws what {@link #of} throws, but a limit only leaves a step unfinished. */
-    static Supplier<Rehearsal> start(Change change, Runner runner, String purpose) {
-        var recorder = new PlanRecorder(change);
-        var result = runner.start(change.scenario(), recorder, purpose);
-        return () -> of(change, recorder, result.get());
-    }
-
-    private static Rehearsal of(Change change, PlanRecorder recorder, RunResult result) {
         if (result.endedBy(EarlyEnd.Kind.INTERRUPTED)) {
             throw new CancellationException("the plan was interrupted");
         }
+        var change = recorder.asRun();
         var steps = new ArrayList<Plan>();
         var cleanup = new ArrayList<Plan>();
         for (var plan : recorder.plans(result)) {
@@ -109,7 +92,7 @@ public record Rehearsal(Change change, RunResult result, List<Plan> steps, List<
         var own = steps.stream()
                 .filter(plan -> plan.facts().step().filter(change::isSubject).isPresent())
                 .toList();
-        return new Rehearsal(recorder.asRun(), result, own.isEmpty() ? steps : own, cleanup);
+        return new Rehearsal(change, result, own.isEmpty() ? steps : own, cleanup);
     }
 
     /** Returns the steps that do not work, or else any other failure of the run, such as a disk that writes have filled. */
@@ -141,7 +124,7 @@ public record Rehearsal(Change change, RunResult result, List<Plan> steps, List<
                 .filter(space -> !space.fitsAfterCompaction())
                 .ifPresent(space ->
                         failures.add(new Failure(PlanVerdict.WILL_FAIL, "the repair afterwards", space.describe())));
-        // The steps after the one operation do not matter, and can wait for steps that were left out.
+        // The steps after the one operation do not matter, and never start if it hangs.
         boolean hasSubjectRun = last().facts().step().filter(change::isSubject).isPresent();
         var other = Stream.concat(result.failure().stream(), findings().stream())
                 .filter(found -> !REPORTED.contains(found.kind()))
@@ -200,20 +183,5 @@ public record Rehearsal(Change change, RunResult result, List<Plan> steps, List<
                 .filter(space -> lacking.contains(space.node()))
                 .max(Comparator.comparing((RepairSpace space) -> !space.fitsAfterCompaction())
                         .thenComparingLong(RepairSpace::deficit));
-    }
-
-    /** Returns the live members that have lost ranges since their last cleanup. */
-    List<NodeId> needCleanup() {
-        var nodes = new TreeSet<NodeId>();
-        for (var step : steps) {
-            if (step.operation().is(Cleanup.class)) {
-                nodes.remove(step.node());
-            } else {
-                nodes.addAll(step.before().losersIn(step.after()));
-            }
-        }
-        Topology end = last().after();
-        nodes.removeIf(node -> !end.ring().isMember(node) || !end.isUp(node));
-        return List.copyOf(nodes);
     }
 }

@@ -3,10 +3,12 @@ package io.ringsim.history;
 import io.ringsim.deployment.RunningRing;
 import io.ringsim.metric.Measurements;
 import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.workload.History;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
@@ -49,10 +51,16 @@ public interface RunListener {
      */
     default void onEvent(RunEvent event) {}
 
-    /** Receives a step of the timeline that is due. Returning false leaves the step out, as if it had ended at once. */
-    default boolean onStep(Step step) {
-        return true;
+    /**
+     * Returns the scenario with which the run continues, or empty to keep it. Called whenever a step may have ended. The
+     * new timeline may omit steps that have not started, and append others; the rest must be the same instances.
+     */
+    default Optional<Scenario> amend(Timeline timeline) {
+        return Optional.empty();
     }
+
+    /** Receives the scenario after any listener has {@linkplain #amend amended} it. A replay needs this scenario. */
+    default void onAmended(Scenario scenario) {}
 
     /** Receives the effects of an operation when it has ended, or when the run ends first. */
     default void onOperation(OperationFacts facts) {}
@@ -75,6 +83,15 @@ public interface RunListener {
     /** Returns the virtual time after which the next progress report is due. Reports do not affect the run. */
     default Duration pace() {
         return NO_PACE;
+    }
+
+    /** The state of a run's steps. */
+    interface Timeline {
+        /** Returns the steps that still wait for their triggers, in the order of the scenario. */
+        List<Step> pending();
+
+        /** Returns whether an operation is running, or a step has yet to start or retry one. */
+        boolean hasOperationsLeft();
     }
 
     /** The phases of a run's set-up. */

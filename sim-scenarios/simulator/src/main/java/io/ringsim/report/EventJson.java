@@ -12,6 +12,7 @@ import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import io.ringsim.scenario.Expectation;
+import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -50,6 +51,19 @@ final class EventJson {
     private static final Map<String, Class<? extends RunEvent>> TYPES = records(RunEvent.class)
             .filter(type -> type != Untyped.class)
             .collect(Collectors.toUnmodifiableMap(EventJson::kind, type -> type));
+
+    /** The accessors of each event type's fields outside the header, by their names in a line. */
+    private static final ClassValue<Map<String, Method>> FIELDS = new ClassValue<>() {
+        @Override
+        protected Map<String, Method> computeValue(Class<?> type) {
+            var accessors = new TreeMap<String, Method>();
+            for (var component : type.getRecordComponents()) {
+                accessors.put(fieldName(component), component.getAccessor());
+            }
+            accessors.keySet().removeAll(HEADER);
+            return accessors;
+        }
+    };
 
     /** The fields that every line has. */
     record Header(Duration at, String kind, Optional<NodeId> node) {}
@@ -102,14 +116,13 @@ final class EventJson {
             return untyped;
         }
         var fields = new TreeMap<String, String>();
-        for (var component : event.getClass().getRecordComponents()) {
+        for (var field : FIELDS.get(event.getClass()).entrySet()) {
             try {
-                fields.put(fieldName(component), text(component.getAccessor().invoke(event)));
+                fields.put(field.getKey(), text(field.getValue().invoke(event)));
             } catch (ReflectiveOperationException inaccessible) {
-                throw new LinkageError("cannot read " + component, inaccessible);
+                throw new LinkageError("cannot read " + field.getValue(), inaccessible);
             }
         }
-        fields.keySet().removeAll(HEADER);
         fields.values().removeAll(List.of("", "0"));
         return new Untyped(event.at(), kind(event.getClass()), event.subject(), fields);
     }

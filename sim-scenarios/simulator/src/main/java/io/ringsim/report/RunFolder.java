@@ -167,6 +167,11 @@ public final class RunFolder implements RunListener, AutoCloseable {
     }
 
     @Override
+    public void onAmended(Scenario changed) {
+        FolderFiles.write(folder.resolve(LOCK), ScenarioLock.text(changed, seed));
+    }
+
+    @Override
     public void onHistory(List<History> clients) {
         FolderFiles.write(
                 folder.resolve(HISTORY),

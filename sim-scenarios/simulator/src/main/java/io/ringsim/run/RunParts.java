@@ -224,6 +224,7 @@ final class RunParts {
     private void limitPeriod(Duration limit) {
         log.load().limitPeriod(limit);
         ring.traffic().limitPeriod(limit);
+        ring.limitIdleTick(limit.dividedBy(10)); // a sample waits for the next tick
     }
 
     /** Samples often enough for the expectations and conditions that look at a part of the run. */
@@ -283,10 +284,6 @@ final class RunParts {
 
     /** Hands a step to the object that executes its kind of action. */
     StepProgress act(Step step) {
-        if (!listener.onStep(step)) {
-            var now = Optional.of(ring.now());
-            return () -> now;
-        }
         ring.steadyState().end();
         sampler.sampleAtBoundary();
         if (step.action() instanceof Statement statement) {

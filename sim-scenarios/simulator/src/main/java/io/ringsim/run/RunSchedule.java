@@ -21,6 +21,11 @@ final class RunSchedule {
         entries.add(new Entry(time, sequence++, task));
     }
 
+    /** Removes a task. Returns false if it has already run. */
+    boolean cancel(Runnable task) {
+        return entries.removeIf(entry -> entry.task().equals(task));
+    }
+
     Optional<Duration> next() {
         return Optional.ofNullable(entries.peek()).map(Entry::at);
     }

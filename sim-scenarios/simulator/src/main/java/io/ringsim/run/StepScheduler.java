@@ -2,6 +2,7 @@ package io.ringsim.run;
 
 import static java.util.Objects.requireNonNull;
 
+import io.ringsim.history.RunListener;
 import io.ringsim.history.RunLog;
 import io.ringsim.history.RunResult;
 import io.ringsim.scenario.Condition;
@@ -15,29 +16,35 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Starts each step of a timeline when its trigger fires, and records when the steps start and end. */
-final class StepScheduler {
+final class StepScheduler implements RunListener.Timeline {
 
     /** The time without a step or a change of a fault after which a step stops waiting for the ring. */
     private static final Duration RING_WAIT_MAX = Duration.ofMinutes(5);
 
     private record Started(String label, Duration at, List<StepProgress> parts) {}
 
+    private record Timer(int step, Runnable task) {}
+
     private final List<Step> steps;
-    private final StepOrder order;
+    private StepOrder order;
     private final Observations run;
     private final RunLog log;
     private final RunSchedule agenda;
@@ -50,10 +57,11 @@ final class StepScheduler {
     private final SortedMap<Integer, Duration> awaitingRing = new TreeMap<>();
 
     private final SortedMap<Integer, StepProgress> running = new TreeMap<>();
+    private final List<Timer> timers = new ArrayList<>();
     private final BitSet armed = new BitSet();
     private final BitSet begun = new BitSet();
     private final BitSet finished = new BitSet();
-    private final BitSet expired = new BitSet();
+    private final BitSet omitted = new BitSet();
     private final boolean hasLivenessConditions;
 
     /** The steps in the order of their start, by the index of their first part. */
@@ -66,7 +74,7 @@ final class StepScheduler {
             RunSchedule agenda,
             SettlingTracker settling,
             Function<Step, StepProgress> execute) {
-        this.steps = steps;
+        this.steps = new ArrayList<>(steps);
         this.order = new StepOrder(steps);
         this.run = run;
         this.log = log;
@@ -78,7 +86,63 @@ final class StepScheduler {
     }
 
     void begin() {
-        for (int i = 0; i < steps.size(); i++) {
+        awaitTriggersFrom(0);
+    }
+
+    /** Cancels the pending steps that an amended timeline omits, and adds its new steps. Equal steps can differ in identity. */
+    void amend(List<Step> amended) {
+        Set<Step> added = Collections.newSetFromMap(new IdentityHashMap<>());
+        added.addAll(amended);
+        int known = steps.size();
+        for (int i = 0; i < known; i++) {
+            if (!begun.get(i) && !added.contains(steps.get(i))) {
+                cancel(i);
+            }
+        }
+        steps.forEach(added::remove);
+        amended.stream().filter(added::contains).forEach(steps::add);
+        order = new StepOrder(steps);
+        awaitTriggersFrom(known);
+    }
+
+    private void cancel(int index) {
+        for (var timer : timers) {
+            if (timer.step() == index && agenda.cancel(timer.task())) {
+                settling.cancelled();
+            }
+        }
+        awaitingRing.remove(index);
+        omit(index);
+    }
+
+    private void omit(int index) {
+        awaitingConditions.remove(index);
+        awaitingSteps.remove(index);
+        begun.set(index);
+        finished.set(index);
+        omitted.set(index);
+    }
+
+    @Override
+    public List<Step> pending() {
+        return IntStream.range(0, steps.size())
+                .filter(index -> !begun.get(index))
+                .mapToObj(steps::get)
+                .toList();
+    }
+
+    @Override
+    public boolean hasOperationsLeft() {
+        for (int i = finished.nextClearBit(0); i < steps.size(); i = finished.nextClearBit(i + 1)) {
+            if (steps.get(i).action() instanceof OperatorAction) {
+                return true;
+            }
+        }
+        return !run.ring().unfinishedOperations().isEmpty();
+    }
+
+    private void awaitTriggersFrom(int first) {
+        for (int i = first; i < steps.size(); i++) {
             var start = steps.get(i).start();
             if (start instanceof Step.At at) {
                 schedule(i, at.time());
@@ -90,10 +154,19 @@ final class StepScheduler {
         }
     }
 
-    private void schedule(int index, Duration time) {
-        settling.planned();
-        agenda.at(time, () -> {
+    /** Schedules a task of a step. The ring does not count as settled before it has run. */
+    private void setTimer(int index, Duration time, Runnable task) {
+        var timer = new Timer(index, () -> {
             settling.cancelled();
+            task.run();
+        });
+        timers.add(timer);
+        settling.planned();
+        agenda.at(time, timer.task());
+    }
+
+    private void schedule(int index, Duration time) {
+        setTimer(index, time, () -> {
             if (topologyChangeBefore(index).isPresent() && !RingAgreement.isReached(run.ring())) {
                 awaitingRing.put(index, now());
             } else {
@@ -113,15 +186,13 @@ final class StepScheduler {
     private void await(int index, Condition written) {
         var condition = written.startWaiting(now());
         awaitingConditions.put(index, condition);
-        condition.deadline().ifPresent(deadline -> {
-            settling.planned();
-            agenda.at(deadline, () -> {
-                settling.cancelled();
+        if (condition.deadline().isPresent()) {
+            setTimer(index, condition.deadline().get(), () -> {
                 if (awaitingConditions.containsKey(index)) {
                     expire(index, condition);
                 }
             });
-        });
+        }
     }
 
     /** Leaves out a step whose condition has expired, with its parts for the other nodes. */
@@ -131,12 +202,8 @@ final class StepScheduler {
             if (part > index && steps.get(part).start().guard().isPresent()) {
                 break;
             }
-            awaitingConditions.remove(part);
-            awaitingSteps.remove(part);
             log.expire(steps.get(part), reason);
-            begun.set(part);
-            finished.set(part);
-            expired.set(part);
+            omit(part);
         }
     }
 
@@ -297,7 +364,7 @@ final class StepScheduler {
                                                 .label()))
                 .findFirst()
                 .or(() -> begun.stream()
-                        .filter(index -> !expired.get(index)
+                        .filter(index -> !omitted.get(index)
                                 && !started.containsKey(order.partsOf(index).from()))
                         .mapToObj(index -> steps.get(index).label() + " found none of its nodes in the ring")
                         .findFirst());

@@ -155,8 +155,10 @@ final class TimelinePhase {
             parts.agenda.runDue(ring.now());
             parts.scheduledChecks.runDue(ring.now());
             parts.operations.checkEnded();
+            amend(); // before the steps that have waited for those operations start
             timeline.poll();
             parts.operations.checkEnded(); // those that were rejected at once
+            amend();
             int ended = ring.endedOperations(); // before the checks, which may run the simulation past another end
             checkAfterEvents();
             boolean mayStepBeDue = ring.endedOperations() > ended;
@@ -169,6 +171,18 @@ final class TimelinePhase {
             }
             parts.log.clearNewEvents();
             ring.runUntil(() -> wantsAttention(ended) || wakeUp.getAsBoolean(), untilNext());
+        }
+    }
+
+    /** Lets the listener cancel and append steps. */
+    private void amend() {
+        var amended = parts.listener.amend(timeline);
+        while (amended.isPresent()) {
+            parts.amend(amended.get());
+            parts.listener.onAmended(amended.get());
+            timeline.amend(amended.get().timeline());
+            timeline.poll();
+            amended = parts.listener.amend(timeline);
         }
     }
 

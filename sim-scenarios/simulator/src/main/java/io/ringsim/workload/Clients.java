@@ -25,7 +25,10 @@ import java.util.function.IntFunction;
  * On {@link Finish}, every key is read a final time from all replicas.
  */
 public final class Clients extends AbstractBehavior<Clients.Command> {
-    private static final Duration COUNTING = Duration.ofSeconds(5);
+    static final Duration COUNTING = Duration.ofSeconds(5);
+
+    /** A report merges its intervals until it has at most this many, so a pause needs no shorter ones. */
+    private static final int INTERVALS_PER_RUN = 500;
 
     /** The number of requests whose history fits into about 1 GiB of heap. */
     public static final int REQUESTS_MAX = 1_000_000;
@@ -236,6 +239,7 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
             uncounted.addAll(setup.handle().estimate());
             sampling.beginBurst();
             timers.cancel(Resume.INSTANCE);
+            countAtNextMultipleOf(COUNTING);
             running.forEach(client -> client.tell(WorkloadClient.Sampling.RESUME));
         });
         return this;
@@ -248,7 +252,16 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
         }
         uncounted.clear();
         countedAt = now();
+        if (setup.handle().sampling().filter(RequestSampling::isPaused).isPresent()) {
+            long merged = Long.highestOneBit(countedAt.dividedBy(COUNTING) / INTERVALS_PER_RUN);
+            countAtNextMultipleOf(COUNTING.multipliedBy(Math.max(1, 2 * merged)));
+        }
         return this;
+    }
+
+    private void countAtNextMultipleOf(Duration interval) {
+        var delay = interval.minusNanos(now().toNanos() % interval.toNanos());
+        timers.startTimerWithFixedDelay(Count.INSTANCE, Count.INSTANCE, delay, COUNTING);
     }
 
     private Behavior<Command> onFinish() {

@@ -148,7 +148,8 @@ final class RequestSampling {
         // A burst ends with a request, so it has slightly more than its time would suggest.
         long skipped = Math.max(0, arrivalsBy(estimatedUntil) - arrivalsBy(burstStart) - burst.size() - estimated);
         estimated += skipped;
-        long count = Math.min(skipped, (long) Math.ceil((double) burst.size() * time.toNanos() / pause.toNanos()));
+        long share = (long) Math.ceil((double) burst.size() * time.toNanos() / pause.toNanos());
+        long count = Math.min(skipped, Math.max(share, time.dividedBy(Clients.COUNTING)));
         var estimates = new ArrayList<MeasuredRequest>();
         for (long i = 0; i < count; i++) {
             long weight = (i + 1) * skipped / count - i * skipped / count;

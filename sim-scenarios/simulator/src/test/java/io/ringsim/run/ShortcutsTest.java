@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import io.ringsim.deployment.RunningRing;
 import io.ringsim.file.ScenarioReader;
 import io.ringsim.history.RunEvent;
 import io.ringsim.history.RunListener;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -79,10 +81,16 @@ class ShortcutsTest {
         private final List<RunEvent> events = new ArrayList<>();
         private final List<MeasuredRequest> requests = new ArrayList<>();
         private TimeSeries series = TimeSeries.EMPTY;
+        private LongSupplier loopSteps = () -> 0;
         private final RunResult result;
 
         Run(String text, long seed, String... overrides) {
             result = new RingRunner().run(read(text, overrides), seed, this);
+        }
+
+        @Override
+        public void onRing(RunningRing ring) {
+            loopSteps = ring.simulation()::steps;
         }
 
         @Override
@@ -172,6 +180,7 @@ class ShortcutsTest {
         return time.toNanos() / 1e9;
     }
 
+    @Tag("full")
     @Test
     void aShortRunTakesNoShortcut() {
         var text = SIZES.replace("100MiB } }", "100MiB, writes: 100/s }, probe: { rows: 5, row: 9B } }")
@@ -187,7 +196,7 @@ class ShortcutsTest {
         assertThat(new Run(text, 1).passed().result.traceHash()).isEqualTo(plain.result.traceHash());
     }
 
-    @Tag("full")
+    @Tag("nightly")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -228,6 +237,25 @@ class ShortcutsTest {
         assertSameDurationsAndBytes(skipping, plain);
     }
 
+    /** A tick of 100 ms would need 864,000 steps, and the idle fsyncs of three nodes 52,000. */
+    @Test
+    void anIdleDayNeedsFewStepsOfTheEventLoop() {
+        var run = new Run(ROWS + "timeline: [{ at: 1d, do: flush, node: n1 }]", 1).passed();
+
+        assertThat(run.loopSteps.getAsLong()).isBetween(1_000L, 35_000L);
+    }
+
+    @Test
+    void aRingWithMuchDataSkipsQuietGossipFromItsStart() {
+        var text = SIZES + "timeline: [{ at: 5m, do: flush, node: n1 }]";
+
+        var small = new Run(text, 1).passed();
+        var large = new Run(text.replace("100MiB", "100GiB"), 1).passed();
+
+        assertThat(large.result.events()).isLessThan(small.result.events() / 2);
+    }
+
+    @Tag("full")
     @Test
     void quietGossipForgetsANodeThatHasLeftAfterThreeDays() {
         var run = new Run(

@@ -382,6 +382,7 @@ class ArchitectureTest {
         workload: ClientCommand$Count ClientCommand$GetTraces ClientCommand$StoreTrace ClientCommand$Traced
         workload: ClientCommand$Truncate
         streaming: RangeStreamer$Finished
+        deployment: LocalStore$Apply LocalStore$DefineTables LocalStore$LoadRecord LocalStore$ReadRange LocalStore$SaveRecord
         streaming.files: StreamStore$Discard StreamStore$Open StreamStore$Receive
         """;
 

@@ -29,6 +29,10 @@ final class LogSync {
     private final Clock clock;
     private final SyncMode mode;
     private final DiskWorkMetrics work;
+
+    /** See {@link StorageEngine#schedulePeriodic}. */
+    private final Consumer<Runnable> idleGate;
+
     private final Queue<Waiting> waiting = new ArrayDeque<>();
 
     /**
@@ -41,12 +45,18 @@ final class LogSync {
     private long lastSyncBegan;
     private volatile boolean closed;
 
-    LogSync(CommitLog log, Io io, Clock clock, SyncMode mode, DiskWorkMetrics work) {
+    /** Whether the next periodic fsync waits at the {@link #idleGate}, and the clock time at which it was due. */
+    private volatile boolean isPostponed;
+
+    private long dueAt;
+
+    LogSync(CommitLog log, Io io, Clock clock, SyncMode mode, DiskWorkMetrics work, Consumer<Runnable> idleGate) {
         this.log = log;
         this.io = io;
         this.clock = clock;
         this.mode = mode;
         this.work = work;
+        this.idleGate = idleGate;
         this.lastSyncBegan = clock.nanos();
         if (mode instanceof SyncMode.Periodic periodic) {
             schedulePeriodic(periodic.period());
@@ -55,8 +65,10 @@ final class LogSync {
 
     /** Records a logged write. Must be called before the write becomes visible to reads. */
     void logged(Key key, CommitLogPosition position) {
-        if (!(mode instanceof SyncMode.Periodic)) {
+        if (!(mode instanceof SyncMode.Periodic periodic)) {
             unsynced.merge(key, position, (one, other) -> one.isAfter(other) ? one : other);
+        } else if (isPostponed) {
+            resume(periodic.period());
         }
     }
 
@@ -203,7 +215,12 @@ final class LogSync {
             return;
         }
         if (mode instanceof SyncMode.Periodic periodic) {
-            start(untilNext(periodic.period()));
+            var delay = untilNext(periodic.period());
+            if (log.appended().isAfter(log.durable()) || !delay.equals(periodic.period())) {
+                start(delay);
+            } else {
+                postpone(periodic.period());
+            }
             return;
         }
         synchronized (this) {
@@ -213,6 +230,32 @@ final class LogSync {
             }
         }
         start(mode instanceof SyncMode.Group group ? group.window() : Duration.ZERO);
+    }
+
+    private void postpone(Duration period) {
+        synchronized (this) {
+            dueAt = clock.nanos() + period.toNanos();
+            isPostponed = true;
+        }
+        idleGate.accept(() -> resume(period));
+    }
+
+    /** Schedules the next fsync as if the skipped ones had run. They had nothing to write. */
+    private void resume(Duration period) {
+        long delay;
+        synchronized (this) {
+            if (!isPostponed) {
+                return;
+            }
+            isPostponed = false;
+            long now = clock.nanos();
+            while (dueAt < now) {
+                lastSyncBegan = dueAt;
+                dueAt += period.toNanos();
+            }
+            delay = dueAt - now;
+        }
+        start(Duration.ofNanos(delay));
     }
 
     /**

@@ -96,7 +96,7 @@ public final class StorageEngine implements Closeable {
         this.partitioner = context.partitioner();
         this.writes = context.writes();
         this.memory = context.memory();
-        this.sync = new LogSync(log, io, context.clock(), settings.sync(), work);
+        this.sync = new LogSync(log, io, context.clock(), settings.sync(), work, this::schedulePeriodic);
         this.tables = tables;
         this.flushTriggers = new FlushTriggers(settings, memory, tables);
         this.replayed = replayed;
@@ -345,7 +345,7 @@ public final class StorageEngine implements Closeable {
     }
 
     /**
-     * Lets a simulation postpone the periodic checks of an idle store.
+     * Lets a simulation postpone the periodic checks and fsyncs of an idle store.
      *
      * @param gate receives each action of {@link #schedulePeriodic}, and must run it once, now or later
      */

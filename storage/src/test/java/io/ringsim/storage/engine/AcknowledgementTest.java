@@ -221,6 +221,22 @@ class AcknowledgementTest {
     }
 
     @Test
+    void aWriteAfterPostponedFsyncsIsAcknowledgedAndSyncedAtTheUsualTimes() throws Exception {
+        var engine = open(new SyncMode.Periodic(Duration.ofSeconds(10)));
+        engine.scheduleChecksThrough(postponedForEver -> {});
+        world.pass(Duration.ofSeconds(97));
+        int forces = disk.logForces();
+
+        var reported = write(engine, 1);
+
+        assertThat(reported.acknowledged).isOne();
+        world.pass(Duration.ofMillis(2_900));
+        assertThat(disk.logForces()).isEqualTo(forces);
+        world.pass(Duration.ofMillis(200));
+        assertThat(disk.logForces()).isEqualTo(forces + 1);
+    }
+
+    @Test
     void periodicModeRejectsWritesAfterAFailedFsync() throws Exception {
         var engine = open(new SyncMode.Periodic(Duration.ofSeconds(1)));
         disk.failForces();

@@ -98,7 +98,7 @@ public final class PlanBench implements Bench {
         return new Percentiles<>(measured);
     }
 
-    /** Plans a new node for a ring with known tokens. That includes all simulations of the plan, on one thread. */
+    /** Plans a new node for a ring with known tokens. That includes the cleanups. */
     private static void plan(int nodes) {
         var written = ring(nodes, TOKENS, "profile: \"5.0\"\nmodel: { token_allocator: random }");
         var scenario = ScenarioLock.of(written, SEED);
@@ -115,7 +115,10 @@ public final class PlanBench implements Bench {
                 Optional.of(start));
         var change = Change.sequence("add", scenario.withTimeline(List.of()), scenario.bootstraps());
         var forecast = Forecast.of(
-                change, ring, (varied, listener, purpose, isFinal) -> new RingRunner().run(varied, SEED, listener));
+                change,
+                ring,
+                Forecast.Scope.CLEANUPS,
+                (planned, listener, purpose, isReported) -> new RingRunner().run(planned, SEED, listener));
         if (!forecast.verdict().works()) {
             throw new IllegalStateException("planning failed: " + forecast.failures());
         }

@@ -192,6 +192,12 @@ final class PlanOptions {
     private String row = "";
 
     @Option(
+            names = "--variations",
+            description =
+                    "Also simulates less and more data and, if they are uncertain, other tokens. Takes several times as long.")
+    private boolean simulatesVariations;
+
+    @Option(
             names = "--out",
             paramLabel = "DIR",
             description = "The parent directory of the run folder with the HTML report (default: out).")
@@ -264,20 +270,17 @@ final class PlanOptions {
                 shell,
                 progress.style(shell.terminal()),
                 omitsReport ? Optional.empty() : Optional.of(Path.of(out.orElse("out"))));
+        var scope = simulatesVariations ? Forecast.Scope.VARIATIONS : Forecast.Scope.CLEANUPS;
         Forecast forecast;
         try (runner) {
-            forecast = Forecast.of(change.with(withFreeSpace(change.scenario())), loaded, runner);
+            forecast = Forecast.of(change.with(withFreeSpace(change.scenario())), loaded, scope, runner);
         }
         if (!scenarioFile.isEmpty()) {
             write(shell, forecast.change().scenario());
         }
-        new PlanPrinter(
-                        forecast,
-                        loaded,
-                        assumptions(loaded, change),
-                        unknowns(loaded),
-                        runner.report(),
-                        shell.terminal())
+        var unknowns = new ArrayList<>(unknowns(loaded));
+        forecast.unknowns().forEach(outcome -> unknowns.add(outcome + " (--variations)"));
+        new PlanPrinter(forecast, loaded, assumptions(loaded, change), unknowns, runner.report(), shell.terminal())
                 .print(shell, output.format());
         return forecast.verdict().works() ? ExitCode.OK : ExitCode.FAILED;
     }

@@ -173,7 +173,7 @@ record RingSummary(
         var action = joins
                 ? (OperatorAction) base.step("bootstrap", node).orElseThrow().action()
                 : OperatorAction.Requested.of(new Decommission(node, true));
-        var forecast = Forecast.of(Change.operation(base, action), loaded, runner);
+        var forecast = Forecast.of(Change.operation(base, action), loaded, Forecast.Scope.CHANGE, runner);
         Plan plan = forecast.plans().get(0);
         if (!plan.verdict().works()) {
             return new Operation(
@@ -182,14 +182,12 @@ record RingSummary(
                     plan.totalBytes(),
                     List.of("If it started now, this operation of " + node + " would not complete: " + plan.reason()));
         }
-        var spread = forecast.samples().map(Forecast.Samples::totalBytes);
-        String least = Amounts.bytes(spread.map(Forecast.Spread::lowest).orElse(0L));
-        String most = Amounts.bytes(spread.map(Forecast.Spread::highest).orElse(0L));
+        boolean isSample = loaded.hasFittedTokens() || forecast.change().hasRandomTokens();
         var estimate = forecast.duration();
         Optional<String> raise = PlanPrinter.raise(plan, loaded.profile());
         var lines = new ArrayList<String>();
         lines.add(node + (joins ? " receives " : " sends ") + Amounts.bytes(plan.totalBytes())
-                + (least.equals(most) ? "" : " (" + least + " to " + most + ")")
+                + (isSample ? " (with estimated tokens)" : "")
                 + (joins ? " from " : " to ") + Amounts.count(plan.peers().size(), "peer") + " in about "
                 + Amounts.estimate(estimate.likely())
                 + " (" + Amounts.estimate(estimate.low()) + " to " + Amounts.estimate(estimate.high()) + ").");

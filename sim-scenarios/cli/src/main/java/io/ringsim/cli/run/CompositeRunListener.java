@@ -6,9 +6,10 @@ import io.ringsim.history.RunEvent;
 import io.ringsim.history.RunListener;
 import io.ringsim.history.RunResult;
 import io.ringsim.metric.Measurements;
-import io.ringsim.scenario.Step;
+import io.ringsim.scenario.Scenario;
 import io.ringsim.workload.History;
 import java.util.List;
+import java.util.Optional;
 
 /** A listener that forwards to several run listeners. The run stops as soon as any of them requests it. */
 record CompositeRunListener(List<RunListener> all) implements RunListener {
@@ -42,8 +43,19 @@ record CompositeRunListener(List<RunListener> all) implements RunListener {
     }
 
     @Override
-    public boolean onStep(Step step) {
-        return all.stream().allMatch(listener -> listener.onStep(step));
+    public Optional<Scenario> amend(Timeline timeline) {
+        for (RunListener listener : all) {
+            var amended = listener.amend(timeline);
+            if (amended.isPresent()) {
+                return amended;
+            }
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public void onAmended(Scenario scenario) {
+        all.forEach(listener -> listener.onAmended(scenario));
     }
 
     @Override

@@ -14,7 +14,6 @@ import io.ringsim.workload.Workload;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
@@ -40,9 +39,8 @@ final class ProgressLine implements RunListener, AutoCloseable {
     private final ProgressStyle style;
     private final Interrupt interrupt;
     private String name;
-    private BooleanSupplier isShown = () -> true;
-    private final long operations;
-    private final boolean hasOneKindOfOperation;
+    private long operations;
+    private boolean hasOneKindOfOperation;
     /** The virtual time for which clients send requests at least. */
     private final Duration clientTime;
 
@@ -61,12 +59,7 @@ final class ProgressLine implements RunListener, AutoCloseable {
         this.style = style;
         this.interrupt = interrupt;
         name = scenario.name();
-        var kinds = scenario.timeline().stream()
-                .filter(step -> step.action() instanceof OperatorAction)
-                .map(step -> step.action().name())
-                .toList();
-        operations = kinds.size();
-        hasOneKindOfOperation = kinds.stream().distinct().count() <= 1;
+        countOperations(scenario);
         clientTime = scenario.workloads().stream()
                 .filter(workload -> workload.requests() == Workload.UNLIMITED)
                 .map(Workload::duration)
@@ -78,13 +71,26 @@ final class ProgressLine implements RunListener, AutoCloseable {
      * Makes this the line of one of several runs of a command.
      *
      * @param commandNanos the time at which the command began
-     * @param hasTurn whether this line may be printed now
      */
-    void continuing(String title, long commandNanos, BooleanSupplier hasTurn) {
+    void continuing(String title, long commandNanos) {
         name = title;
         lastDrawn = commandNanos;
         lastPercent = -STEP_PERCENT;
-        isShown = hasTurn;
+    }
+
+    private void countOperations(Scenario scenario) {
+        var kinds = scenario.timeline().stream()
+                .filter(step -> step.action() instanceof OperatorAction)
+                .map(step -> step.action().name())
+                .toList();
+        operations = kinds.size();
+        hasOneKindOfOperation = kinds.stream().distinct().count() <= 1;
+    }
+
+    @Override
+    public void onAmended(Scenario scenario) {
+        countOperations(scenario);
+        lastPercent = 0;
     }
 
     @Override
@@ -115,9 +121,6 @@ final class ProgressLine implements RunListener, AutoCloseable {
 
     /** Prints the line if it is due. Each phase of the set-up, and then the run, counts from 0%. */
     private boolean show(String currentPhase, double fraction, boolean isPredictable, LongFunction<String> details) {
-        if (!isShown.getAsBoolean()) {
-            return !interrupt.isRequested();
-        }
         long now = System.nanoTime();
         if (!currentPhase.equals(phase)) {
             phase = currentPhase;

@@ -23,10 +23,11 @@ import java.util.stream.Stream;
 record RecordingRunner(Shell shell, Path out, BooleanSupplier isInterrupted) {
     /** Blocks until the run has ended. No other run may be in progress if the scenario has hosts; see {@link HostLogCollector}. */
     RunResult run(VariantFolder variant, long seed, RunListener listener) {
-        return run(variant.scenario(), variant.run(seed), seed, listener);
+        return run(variant.scenario(), variant.run(seed), seed, listener, true);
     }
 
-    RunResult run(Scenario written, Path path, long seed, RunListener listener) {
+    /** With {@code explainsFailure}, a failed data check costs a second simulation; see {@link KeyExplanations}. */
+    RunResult run(Scenario written, Path path, long seed, RunListener listener, boolean explainsFailure) {
         var scenario = ConfigurationGenerator.of(written, seed);
         try (var folder = open(written, path, seed, listener);
                 var logs = new HostLogCollector(folder)) {
@@ -34,7 +35,9 @@ record RecordingRunner(Shell shell, Path out, BooleanSupplier isInterrupted) {
                 var result = shell.runner()
                         .get()
                         .run(scenario, seed, new CompositeRunListener(List.of(folder, logs, listener)));
-                KeyExplanations.save(shell, scenario, result, folder, isInterrupted);
+                if (explainsFailure) {
+                    KeyExplanations.save(shell, scenario, result, folder, isInterrupted);
+                }
                 folder.finish(result);
                 return result;
             } catch (RuntimeException | AssertionError | StackOverflowError | LinkageError thrown) {

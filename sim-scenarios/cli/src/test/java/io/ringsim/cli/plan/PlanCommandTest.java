@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -211,9 +212,11 @@ class PlanCommandTest {
                 });
     }
 
+    @Tag("full")
     @Test
     void allocatesTokensThatBalanceTheRing() {
-        JsonNode samples = plan("bootstrap", "before", "--node", "n9", "--allocation", "random", "-F", "json")
+        JsonNode samples = plan(
+                        "bootstrap", "before", "--node", "n9", "--allocation", "random", "--variations", "-F", "json")
                 .json()
                 .get("samples");
         double random = samples.at("/balance/median").asDouble();
@@ -226,6 +229,7 @@ class PlanCommandTest {
                         "16",
                         "--allocation",
                         "even",
+                        "--variations",
                         "-F",
                         "json")
                 .json();

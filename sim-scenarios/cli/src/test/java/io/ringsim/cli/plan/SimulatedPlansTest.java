@@ -1,21 +1,26 @@
 package io.ringsim.cli.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ringsim.cli.CommandResult;
+import io.ringsim.cli.run.CountingRunner;
 import io.ringsim.file.ScenarioReader;
 import io.ringsim.fixtures.Golden;
+import io.ringsim.history.RunResult;
 import io.ringsim.report.RunFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a plan is the answer of a run, and that its runbook is safe. */
 class SimulatedPlansTest {
@@ -65,6 +70,90 @@ class SimulatedPlansTest {
         assertThat(duration(plan, "likely"))
                 .isCloseTo(bootstrap.ended().minus(bootstrap.started()), Duration.ofMillis(1));
         assertThat(duration(plan, "likely")).isStrictlyBetween(duration(plan, "low"), duration(plan, "high"));
+    }
+
+    private static List<RunResult> simulations(String input, String line) {
+        var runner = new CountingRunner();
+        var ran = CommandResult.with(runner, input, line.split(" ", -1));
+        assertThat(ran.exitCode()).as(ran.err()).isIn(0, 1);
+        return runner.results();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "add --count 2 --allocation random --ring - | true | []",
+                "add --count 3 --free new=1MiB --ring - | false | []",
+                "shrink --ring - | false | []",
+                "- | false | [{ at: 1s, do: bootstrap, node: n5, auto_bootstrap: false }]",
+                "- | true | [{ at: 1s, do: bootstrap, node: n5 }, { at: 1h, fault: pause, node: n1, for: 1s }]",
+                "bootstrap --node n5 --ring - | true | [{ at: 1s, do: bootstrap, node: n5 }, { after: previous, do: decommission, node: n1 }, { at: 1h, do: flush, node: n2 }]"
+            })
+    void aPlanIsOneSimulationThatItsLockFileReplays(String change, boolean cleansUp, String timeline) {
+        var runs = simulations(ring("timeline: " + timeline), "plan " + change + " --out " + folder);
+
+        var replay = CommandResult.with("replay", folder.resolve("latest").toString());
+        assertThat(runs).hasSize(1);
+        assertThat(runs.get(0).operations().stream()
+                        .anyMatch(run -> run.operation().equals("cleanup")))
+                .isEqualTo(cleansUp);
+        assertThat(replay.exitCode()).as("%s", replay).isZero();
+    }
+
+    @Test
+    void theSummaryOfARingSimulatesAJoinOnceAndNoCleanup() throws IOException {
+        var status = Files.readString(Golden.resource("operators/11-status-r-fqdn-joining-4.0.txt"));
+
+        var runs = simulations(status, "ring -");
+
+        assertThat(runs).hasSize(1);
+        assertThat(runs.get(0).operations())
+                .extracting(RunResult.OperationRun::operation)
+                .containsExactly("bootstrap");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"add --count 2", "decommission --node n4"})
+    void lowAndHighAgreeWithSimulationsOfLessAndMoreData(String change) {
+        var ring = RING.formatted("5.0");
+        var line = change + " --ring -";
+
+        var plan = json(ring.replace("1GiB", "10GiB"), line);
+
+        var less = json(ring.replace("1GiB", "8GiB"), line);
+        var more = json(ring.replace("1GiB", "20GiB"), line);
+        assertThat(duration(plan, "low").toMillis())
+                .isCloseTo(duration(less, "likely").toMillis(), withinPercentage(2));
+        assertThat(duration(plan, "high").toMillis())
+                .isCloseTo(duration(more, "likely").toMillis(), withinPercentage(2));
+    }
+
+    @Test
+    void aPlanSaysWhenVariationsCouldChangeItsVerdict() {
+        assertThat(plan(ring(""), "add --count 2 --ring -").out()).doesNotContain("--variations");
+        assertThat(plan(ring(""), "remove --node n4 --ring -").out())
+                .startsWith("Verdict: will work")
+                .doesNotContain("--variations");
+        assertThat(plan(ring(""), "add --allocation random --ring -").out()).contains("whether other tokens");
+        assertThat(plan(ring(""), "add --reads 1k/s --ring -").out()).contains("whether slower or faster steps");
+    }
+
+    @Test
+    void variationsFindAStepThatMustEndBeforeTheNextBegins() {
+        var text = RING.formatted("5.0") + """
+            model: { stream_throughput_outbound: 1MiB/s, entire_sstable_stream_throughput_outbound: 1MiB/s }
+            timeline: [{ at: 1s, do: decommission, node: n4 }, { at: 25m, fault: crash, node: n2 }]
+            """;
+
+        assertThat(plan(text, "-").out())
+                .contains("whether slower or faster steps")
+                .doesNotContain("depends on the timing");
+        assertThat(plan(text, "- --variations").out())
+                .contains("the outcome depends on the timing: with twice the data, decommission n4")
+                .doesNotContain("whether slower");
+        assertThat(plan(text.replace("25m", "16m"), "- --variations").out())
+                .contains("Verdict: will fail", "the change works with a fifth less data");
     }
 
     @Test
@@ -149,6 +238,7 @@ class SimulatedPlansTest {
                 .doesNotContain("Runbook");
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({
         "remove-datacenter --dc us-west-2, only empty replicas remain",

@@ -23,14 +23,21 @@ final class RequestIntervals {
     private long millis = 5_000;
 
     void add(RunEvent.RequestsCounted event) {
+        while (event.millis() >= 2 * millis) {
+            widen(); // the clients count less often while they pause
+        }
         var intervals = sources.computeIfAbsent(new Source(event.workload(), event.level()), any -> new TreeMap<>());
         long middle = event.at().toMillis() - (event.millis() + 1) / 2;
         intervalAt(intervals, middle)
                 .add(event.succeeded(), event.errorCounts(), event.latencyCounts(), (event.longestMs() + 1) * 1000);
         if (intervals.size() > INTERVALS_MAX) {
-            millis *= 2;
-            sources.replaceAll((source, narrow) -> merge(List.of(source)));
+            widen();
         }
+    }
+
+    private void widen() {
+        millis *= 2;
+        sources.replaceAll((source, narrow) -> merge(List.of(source)));
     }
 
     private Counts intervalAt(SortedMap<Long, Counts> intervals, long time) {
