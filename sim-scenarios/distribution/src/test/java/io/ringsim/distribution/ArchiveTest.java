@@ -27,6 +27,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Uses the archive from a path with spaces, without Maven, the sources or the JDK's development modules. */
@@ -156,6 +157,32 @@ class ArchiveTest {
 
         assertThat(run("chmod +x ../old/bin/java; JAVA_HOME=../old ./ringsim version || echo \"exit code $?\""))
                 .contains("is Java 11.0.2; install Java 17 or newer", "exit code 5");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "run examples/scale-in.yaml, false",
+        "run -v bootstrap --seed 7 --out examples, false",
+        "trace out/latest n1 PREPARE, false",
+        "run chaos --seeds 1..9, true",
+        "run --verbose bootstrap decommission, true",
+        "run examples/recipes, true",
+        "run cassandra-pitfalls, true",
+        "run examples/experiments/bootstrap-throughput.yaml, true",
+        "run bootstrap --set membership=akka-cluster, true",
+        "run ../echo/derived.yaml, true",
+        "replay ../echo, true",
+        "shrink out/latest, true"
+    })
+    void theLauncherUsesTheOptimizingCompilerOnlyForLongWork(String arguments, boolean isOptimized) throws Exception {
+        var bin = Files.createDirectories(home.resolveSibling("echo/bin"));
+        Files.writeString(bin.resolve("java"), "#!/bin/sh\necho \"$@\"\n");
+        Files.writeString(bin.resolveSibling("scenario.lock.yaml"), "ring: { datacenters: { dc1: { nodes: 10000 } } }");
+        Files.writeString(bin.resolveSibling("derived.yaml"), "extends: scenario.lock.yaml");
+
+        var options = run("chmod +x ../echo/bin/java; RINGSIM_JAVA_OPTS= JAVA_HOME=../echo ./ringsim " + arguments);
+
+        assertThat(options.contains("TieredStopAtLevel=1")).as(options).isEqualTo(!isOptimized);
     }
 
     @Test
