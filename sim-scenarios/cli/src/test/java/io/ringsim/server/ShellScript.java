@@ -47,7 +47,12 @@ public final class ShellScript {
      * @param options the JVM options of each command. Those of {@link TestHosts} are added for {@code ringsim node}.
      */
     public static Output run(Path folder, String options, String script) throws IOException {
-        writeLauncher(folder.resolve("ringsim"));
+        return run(folder, options, "", script);
+    }
+
+    /** Runs a script whose {@code ringsim} begins with the given shell code, which may execute the command and exit. */
+    public static Output run(Path folder, String options, String interceptor, String script) throws IOException {
+        writeLauncher(folder.resolve("ringsim"), interceptor);
         Files.writeString(folder.resolve("script"), "set -eu\n" + FAIL_FAST + script);
         var out = folder.resolve("stdout.log");
         var err = folder.resolve("stderr.log");
@@ -79,16 +84,17 @@ public final class ShellScript {
         }
     }
 
-    private static void writeLauncher(Path file) throws IOException {
+    private static void writeLauncher(Path file, String interceptor) throws IOException {
         var command = PackagedJar.launcher()
                 .map(launcher -> "'" + launcher + "'")
                 .orElse("'%s/bin/java' -XX:+UseSerialGC $RINGSIM_JAVA_OPTS -cp '%s' io.ringsim.cli.Main"
                         .formatted(System.getProperty("java.home"), System.getProperty("java.class.path")));
         Files.writeString(file, """
             #!/bin/sh
+            %s
             [ "${1:-}" != node ] || RINGSIM_JAVA_OPTS="%s $RINGSIM_JAVA_OPTS"
             exec %s "$@"
-            """.formatted(String.join(" ", TestHosts.OPTIONS), command));
+            """.formatted(interceptor, String.join(" ", TestHosts.OPTIONS), command));
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 

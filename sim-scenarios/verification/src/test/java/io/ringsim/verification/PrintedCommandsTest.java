@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -23,11 +25,13 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs the commands in the documentation with the launcher and the packaged jar. The {@code sh} blocks of a page run in
+ * Runs the commands in the documentation with the packaged jar. The README and hosts use the launcher, and the other
+ * commands share a {@link WarmJvm}. The {@code sh} blocks of a page run in
  * order, in one directory. A {@code text} block after one is its expected output, in which {@code ...} matches any part
  * of a line or, alone on a line, any lines.
  */
@@ -85,10 +89,28 @@ class PrintedCommandsTest {
         for input in cluster deployment experiments internals recipes tutorial join.yaml scale-in.yaml; do cp -R '%1$s/examples/'$input examples; done
         """;
 
+    /** The pages whose commands all start their own JVM. */
+    private static final List<String> WITH_LAUNCHER =
+            List.of("README.md", "docs/guides/test-whole-hosts.md", "docs/guides/test-from-any-language.md");
+
+    @TempDir
+    private static Path jvmHome;
+
+    private static WarmJvm jvm;
+
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;
 
-    /** Returns the pages, those with long simulations first, so that none of them runs alone at the end. */
+    @BeforeAll
+    static void startJvm() throws IOException, InterruptedException {
+        jvm = new WarmJvm(ROOT, jvmHome);
+    }
+
+    @AfterAll
+    static void stopJvm() {
+        jvm.stop();
+    }
+
     static Stream<String> pages() {
         return Stream.concat(
                 Stream.of(
@@ -114,14 +136,37 @@ class PrintedCommandsTest {
     }
 
     /** Returns the pages whose path matches the regular expression {@code -Dringsim.pages}, by default all. */
-    static Stream<String> selectedPages() {
-        return pages().filter(
-                        Pattern.compile(System.getProperty("ringsim.pages", "")).asPredicate());
+    private static Stream<String> selectedPages() {
+        var selected = pages().filter(
+                        Pattern.compile(System.getProperty("ringsim.pages", "")).asPredicate())
+                .toList();
+        assertThat(selected).as("the pages that match -Dringsim.pages").isNotEmpty();
+        return selected.stream();
     }
 
-    @ParameterizedTest
-    @MethodSource("selectedPages")
+    static Stream<String> coldPages() {
+        return selectedPages().filter(WITH_LAUNCHER::contains);
+    }
+
+    static Stream<String> warmPages() {
+        return selectedPages().filter(page -> !WITH_LAUNCHER.contains(page));
+    }
+
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("coldPages")
+    void theLauncherPrintsWhatThePageShows(String page) throws IOException {
+        check(page);
+    }
+
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("warmPages")
+    @ResourceLock("jvm")
     void commandsPrintWhatThePageShows(String page) throws IOException {
+        folder = jvm.emptyDirectory();
+        check(page);
+    }
+
+    private void check(String page) throws IOException {
         var blocks = Guide.read(page).blocks();
         for (var block : blocks) {
             if (!block.file().isEmpty()) {
@@ -163,7 +208,9 @@ class PrintedCommandsTest {
     }
 
     @Test
+    @ResourceLock("jvm")
     void theOtherCommandsWork() throws IOException {
+        folder = jvm.emptyDirectory();
         run(OTHERS);
     }
 
@@ -180,12 +227,14 @@ class PrintedCommandsTest {
         run(HOST);
     }
 
+    /** Returns the benchmarks of the page in the nightly tier, and otherwise the first. */
     static List<String> benchmarks() throws IOException {
         return Pattern.compile("\\./ringsim (bench [a-z]+(?: --slow-receiver)?)")
                 .matcher(Guide.read("docs/benchmarks.md").page())
                 .results()
                 .map(found -> found.group(1))
                 .distinct()
+                .limit(Boolean.getBoolean("ringsim.all-seeds") ? Long.MAX_VALUE : 1)
                 .toList();
     }
 
@@ -196,7 +245,7 @@ class PrintedCommandsTest {
     }
 
     private ShellScript.Output run(String commands) throws IOException {
-        var ran = ShellScript.run(folder, OPTIONS, CHECKOUT.formatted(ROOT) + commands);
+        var ran = ShellScript.run(folder, OPTIONS, WarmJvm.CLIENT, CHECKOUT.formatted(ROOT) + commands);
         assertThat(ran.out() + ran.err()).doesNotContain("\tat ");
         return ran;
     }
