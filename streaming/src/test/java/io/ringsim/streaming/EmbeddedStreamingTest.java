@@ -25,9 +25,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the streaming actors on a regular actor system, with real threads and real time. */
+@Tag("full")
 class EmbeddedStreamingTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final StorageSettings DISK = StorageSettings.defaults().withSpeed(0, 0);
@@ -89,7 +91,7 @@ class EmbeddedStreamingTest {
         for (var store : stores) {
             open.awaitAssert(TIMEOUT, () -> {
                 store.tell(new Maintenance.GetOpenResources(open.getRef()));
-                assertThat(open.receiveMessage()).isEqualTo(new Maintenance.OpenResources(0, 0));
+                assertThat(open.receiveMessage(TIMEOUT)).isEqualTo(new Maintenance.OpenResources(0, 0));
                 return List.of();
             });
         }

@@ -204,9 +204,9 @@ class GuardsTest {
 
     @Test
     void aStuckTurnIsInterruptedAndReportsItsStackTrace() {
-        try (var simulation = impatient()) {
+        try (var simulation = Simulation.seeded(1)) {
             var system = simulation.start("stuck", Behaviors.<String>receiveMessage(message -> {
-                blockForEver();
+                blockForEver(simulation);
                 return Behaviors.same();
             }));
             system.tell("block");
@@ -223,8 +223,8 @@ class GuardsTest {
 
     @Test
     void aLoopThatChecksForInterruptsIsStopped() {
-        try (var simulation = impatient()) {
-            simulation.events().schedule(5, GuardsTest::loopUntilInterrupted);
+        try (var simulation = Simulation.seeded(1)) {
+            simulation.events().schedule(5, () -> loopUntilInterrupted(simulation));
 
             assertThatThrownBy(simulation::run)
                     .isInstanceOf(WorldViolation.class)
@@ -238,9 +238,12 @@ class GuardsTest {
 
     @Test
     void aSlowTurnThatIgnoresTheInterruptIsStillReported() {
-        try (var simulation = impatient()) {
+        try (var simulation = Simulation.seeded(1)) {
             var later = new ArrayList<String>();
-            simulation.events().schedule(5, () -> loopFor(Duration.ofMillis(700)));
+            simulation.events().schedule(5, () -> {
+                loopUntilInterrupted(simulation);
+                Thread.interrupted();
+            });
             simulation.events().schedule(6, () -> later.add("on"));
 
             assertThatThrownBy(simulation::run)
@@ -248,6 +251,17 @@ class GuardsTest {
                     .hasMessageContaining("200ms");
             simulation.run();
             assertThat(later).containsExactly("on");
+        }
+    }
+
+    @Test
+    void theTurnTimeoutIsASetting() {
+        try (var simulation = Simulation.with(SimulationSettings.defaults().turnTimeout(Duration.ofMillis(10)))) {
+            simulation.events().schedule(5, GuardsTest::awaitInterrupt);
+
+            assertThatThrownBy(simulation::run)
+                    .isInstanceOf(WorldViolation.class)
+                    .hasMessageContaining("0ms of real time");
         }
     }
 
@@ -268,22 +282,27 @@ class GuardsTest {
         }
     }
 
-    private static Simulation impatient() {
-        return Simulation.with(SimulationSettings.defaults().turnTimeout(Duration.ofMillis(200)));
+    /** Only the stuck turn gets a short timeout, so that no other turn has to be fast. */
+    private static Watchdog watchThisTurn(Simulation simulation) {
+        return Watchdog.start(simulation.world(), Duration.ofMillis(200));
     }
 
-    private static void blockForEver() throws InterruptedException {
-        new CountDownLatch(1).await();
-    }
-
-    private static void loopFor(Duration duration) {
-        long began = System.nanoTime();
-        while (System.nanoTime() - began < duration.toNanos()) {
-            Thread.onSpinWait();
+    private static void blockForEver(Simulation simulation) throws InterruptedException {
+        var watchdog = watchThisTurn(simulation);
+        try {
+            new CountDownLatch(1).await();
+        } finally {
+            watchdog.stop();
         }
     }
 
-    private static void loopUntilInterrupted() {
+    private static void loopUntilInterrupted(Simulation simulation) {
+        var watchdog = watchThisTurn(simulation);
+        awaitInterrupt();
+        watchdog.stop();
+    }
+
+    private static void awaitInterrupt() {
         while (!Thread.currentThread().isInterrupted()) {
             Thread.onSpinWait();
         }

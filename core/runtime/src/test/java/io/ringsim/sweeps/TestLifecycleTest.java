@@ -205,9 +205,16 @@ class TestLifecycleTest {
             simulation.runFor(Duration.ofSeconds(5));
         }
 
+        /** The first event waits for the timeout, so the outcome does not depend on when it expires. */
         @SimulationTest
         @Timeout(value = 50, unit = TimeUnit.MILLISECONDS)
         void ticks(Simulation simulation) {
+            var test = Thread.currentThread();
+            simulation.events().schedule(1, () -> {
+                while (!test.isInterrupted()) {
+                    Thread.onSpinWait();
+                }
+            });
             simulation.run();
         }
     }

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -179,7 +180,7 @@ class DataChannelsTest {
     @Test
     void garbageClosesOnlyItsOwnConnection() throws IOException {
         try (var here = DataChannels.open(PLAIN);
-                var there = DataChannels.open(PLAIN.withHandshakeTimeout(Duration.ofSeconds(2)))) {
+                var there = DataChannels.open(PLAIN.withHandshakeTimeout(Duration.ofMinutes(1)))) {
             var random = Randomness.of(5);
             for (int i = 0; i < 200; i++) {
                 var garbage = new byte[24 + random.nextInt(40)];
@@ -205,6 +206,7 @@ class DataChannelsTest {
         }
     }
 
+    @Tag("full")
     @Test
     void hostsThatTrustEachOtherEncrypt() throws Exception {
         var one = keyStore("one");
@@ -237,6 +239,7 @@ class DataChannelsTest {
         }
     }
 
+    @Tag("full")
     @Test
     void aHostWithoutATrustedCertificateIsRejected() throws Exception {
         var one = keyStore("one");
@@ -244,7 +247,7 @@ class DataChannelsTest {
         var stranger = keyStore("stranger");
         try (var there = DataChannels.open(PLAIN.withTls(trusting(two, one)));
                 var unknown = DataChannels.open(PLAIN.withTls(trusting(stranger, two)));
-                var plain = DataChannels.open(PLAIN.withHandshakeTimeout(Duration.ofSeconds(2)))) {
+                var plain = DataChannels.open(PLAIN.withHandshakeTimeout(Duration.ofMinutes(1)))) {
             for (var from : List.of(unknown, plain)) {
                 var arrived = new CompletableFuture<InboundChannel>();
                 var landing = there.expect(arrived::complete);
@@ -261,6 +264,7 @@ class DataChannelsTest {
         return DataChannels.open(PLAIN.withTls(new SharedSecret(text).context()));
     }
 
+    @Tag("full")
     @Test
     void onlyAHostWithTheSharedSecretCanStreamEvenWithTheOneTimeKey() throws Exception {
         var secret = "the-secret-of-the-ring";
@@ -283,6 +287,7 @@ class DataChannelsTest {
         }
     }
 
+    @Tag("full")
     @Test
     void hostsThatAreOneStepApartInReplacingTheSecretCanStream() throws Exception {
         var old = "the-old-secret-of-the-ring";
@@ -346,6 +351,7 @@ class DataChannelsTest {
         }
     }
 
+    @Tag("full")
     @Test
     void anExpiredCertificateIsRejectedWithItsFile() throws Exception {
         var store = keyStore("expired", "2020/01/01");

@@ -10,9 +10,11 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("full")
 class TlsTest {
     private static final String PASSWORD = "only-for-this-test";
 
@@ -66,9 +68,10 @@ class TlsTest {
                         store.toString(),
                         "-storepass",
                         PASSWORD)
-                .inheritIO()
+                .redirectErrorStream(true)
                 .start();
-        assertThat(made.waitFor()).isZero();
+        var output = made.inputReader().lines().toList();
+        assertThat(made.waitFor()).as("%s", output).isZero();
         return store;
     }
 

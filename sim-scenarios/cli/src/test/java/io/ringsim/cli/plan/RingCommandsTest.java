@@ -9,6 +9,7 @@ import io.ringsim.fixtures.Golden;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class RingCommandsTest {
@@ -27,8 +28,10 @@ class RingCommandsTest {
                 "SimpleStrategy:2");
 
         assertThat(ran.exitCode()).isZero();
+        // The suggested command quotes a path that has a space.
+        var directory = Pattern.quote(CommandResult.captured("") + File.separator);
         Golden.check(
-                CommandResult.golden("ring.txt"), ran.out().replace(CommandResult.captured("") + File.separator, ""));
+                CommandResult.golden("ring.txt"), ran.out().replaceAll("(\"?)" + directory + "([\\w.-]+)\\1", "$2"));
         assertThat(ran.out()).contains("61.4%").contains("72.8%").contains("65.8%");
     }
 
