@@ -10,10 +10,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.launcher.core.LauncherFactory;
 
 /** Tests the classes that are loaded before JUnit attaches the agent, as with Maven Surefire before 3.5.4. */
+@Tag("full")
 class EarlyClassesTest {
     private static final Duration DAY = Duration.ofDays(1);
 

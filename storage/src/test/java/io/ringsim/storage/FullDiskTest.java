@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a store with a {@link Reserve} on a disk that has no free space. */
@@ -128,6 +129,7 @@ class FullDiskTest {
         return world.ask(store, replyTo -> new Maintenance.SaveRecordAndReply(NodeRecord.NEW, replyTo));
     }
 
+    @Tag("full")
     @Test
     void aDropFreesACommitLogThatHasFilledTheDiskAndWritesResume() {
         define(List.of(), OTHER);
@@ -165,6 +167,7 @@ class FullDiskTest {
         assertThat(saveRecord()).isInstanceOf(Maintenance.Done.class);
     }
 
+    @Tag("full")
     @Test
     void aStoreRestartsOnAFullDiskAndKeepsItsCommitLogUntilItCanFlush() throws IOException {
         world.apply(store, 0, 300);

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A receiver with a slow disk applies backpressure to its sender, regardless of the amount of data, without slowing
  * other sessions.
  */
+@Tag("full")
 class BackpressureTest {
     private static final TokenRange ALL = new TokenRange(Partitioner.MURMUR3.minimum(), Partitioner.MURMUR3.minimum());
     private static final Duration WATCHED = Duration.ofMinutes(1);
@@ -109,7 +110,6 @@ class BackpressureTest {
         }
     }
 
-    @Tag("full")
     @ParameterizedTest
     @MethodSource("seeds")
     void anotherSessionOfTheSenderKeepsItsSpeed(long seed) {

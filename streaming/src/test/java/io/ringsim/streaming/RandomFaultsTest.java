@@ -15,6 +15,7 @@ import io.ringsim.storage.sized.StorageSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>{@code -Dringsim.seeds=10000} runs more seeds, and {@code -Dringsim.seed=N} runs one. Each failure reports its
  * seed.
  */
+@Tag("full")
 class RandomFaultsTest {
     private static final int SSTABLES = 3;
 

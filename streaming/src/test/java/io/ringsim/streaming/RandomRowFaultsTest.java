@@ -17,6 +17,7 @@ import io.ringsim.streaming.StreamMessage.Chunk;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * <p>{@code -Dringsim.seeds=10000} runs more seeds, and {@code -Dringsim.seed=N} runs one. Each failure reports its
  * seed.
  */
+@Tag("full")
 class RandomRowFaultsTest {
     private static final int KEYS = 200;
     private static final int VALUE_BYTES = 700;

@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -74,6 +75,7 @@ class RowStreamingTest {
         }
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
     void aCorruptFileIsResumedAfterItsLastValidChunk(int damages) {
@@ -107,6 +109,7 @@ class RowStreamingTest {
     }
 
     /** No checksum fails, because the receiver waits for the rest of a frame that is longer than the file. */
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aFileWithACorruptFrameLengthIsRetried(boolean resumes) {
@@ -161,6 +164,7 @@ class RowStreamingTest {
         }
     }
 
+    @Tag("full")
     @ParameterizedTest
     @EnumSource
     void aFileCorruptOnTheSenderFailsTheSessionDespiteRetries(StreamProtocol protocol) throws IOException {
@@ -216,6 +220,7 @@ class RowStreamingTest {
         }
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({"V2_1,1", "V2_1,2", "V4_1,1", "V4_1,2"})
     void droppingAStreamingTableFailsTheSessionAndDeletesItsFiles(StreamProtocol protocol, int dropping)
@@ -281,6 +286,7 @@ class RowStreamingTest {
         }
     }
 
+    @Tag("full")
     @ParameterizedTest
     @EnumSource
     void aTableThatWasDroppedIsNotSentAndTheOthersAre(StreamProtocol protocol) {

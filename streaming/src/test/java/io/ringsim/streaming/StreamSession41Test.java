@@ -29,6 +29,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -131,6 +132,7 @@ class StreamSession41Test {
                 .filter(pair -> pair.get()[0] != State.OVER && pair.get()[1] instanceof StreamMessage);
     }
 
+    @Tag("full")
     @ParameterizedTest
     @MethodSource("everyMessageInEveryState")
     void handlesEveryMessageAndEndsAtMostOnce(State state, Command message) {
@@ -151,6 +153,7 @@ class StreamSession41Test {
         }
     }
 
+    @Tag("full")
     @ParameterizedTest
     @MethodSource("everyWireMessageInEveryState")
     void aProtocolViolationFailsTheSession(State state, StreamMessage message) {

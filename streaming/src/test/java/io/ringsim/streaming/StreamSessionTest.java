@@ -29,6 +29,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -139,6 +140,7 @@ class StreamSessionTest {
                         SessionFixture.leaves(Command.class).toList());
     }
 
+    @Tag("full")
     @ParameterizedTest
     @MethodSource("everyMessageInEveryState")
     void handlesEveryMessageAndEndsAtMostOnce(State state, Command message) {
@@ -162,6 +164,7 @@ class StreamSessionTest {
         }
     }
 
+    @Tag("full")
     @ParameterizedTest
     @MethodSource("everyWireMessageInEveryState")
     void aProtocolViolationFailsTheSession(State state, StreamMessage message) {

@@ -24,6 +24,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -232,6 +233,7 @@ class HintsTest {
         }
     }
 
+    @Tag("full")
     @Test
     void aBacklogOfSmallHintsIsDeliveredAtTheThrottle() {
         int hints = 2_000;

@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that stored and delayed writes respect drops and truncations. Members n1 to n3 replicate all data. */
@@ -133,6 +134,7 @@ class IncarnationsTest {
         assertThat(rows("n3", ORDERS)).isOne();
     }
 
+    @Tag("full")
     @Test
     void aHintThatIsAlwaysRejectedBlocksNoOtherAndIsDiscarded() {
         ring.disk("n3").reject(current(ITEMS));

@@ -23,9 +23,11 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Paged range reads from replicas that hold different data. */
+@Tag("full")
 class RangeRoundTest {
     private static final TableMetadata TABLE =
             TableMetadata.standard(new TableId("shop", "orders"), ComparatorType.UTF8);

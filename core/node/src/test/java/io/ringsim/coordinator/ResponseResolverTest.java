@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ResponseResolverTest {
@@ -60,6 +61,7 @@ class ResponseResolverTest {
         return FakeStore.read(all, query(Integer.MAX_VALUE, false), TABLE);
     }
 
+    @Tag("full")
     @Test
     void mergedResponsesEqualAReplicaThatHasEveryWrite() {
         for (long seed = 0; seed < SEEDS; seed++) {
@@ -72,6 +74,7 @@ class ResponseResolverTest {
         }
     }
 
+    @Tag("full")
     @Test
     void readRepairMakesAllReplicasAgree() {
         int repaired = 0;
@@ -111,6 +114,7 @@ class ResponseResolverTest {
      * Each replica applies the limit to its own data, so rows that only other replicas know to be deleted cause a short
      * read.
      */
+    @Tag("full")
     @Test
     void shortReadsAreRetriedUntilTheResultIsComplete() {
         int rounds = 0;

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -65,6 +66,7 @@ class ForkDetectorTest {
                 .toList();
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({"1, 1", "1, 100", "5, 1"})
     void aNodeRestoredFromALaterBackupStepsBackAndKeepsItsTables(int duringBackup, int afterRestore) {

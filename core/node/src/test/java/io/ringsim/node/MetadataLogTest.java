@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -420,6 +421,7 @@ class MetadataLogTest {
         }
     }
 
+    @Tag("full")
     @Test
     void concurrentChangesUnderCrashesAndMessageLossEndInOneSchemaWithExactlyTheAcknowledgedChanges() {
         var kinds = new TreeSet<String>();

@@ -58,6 +58,7 @@ class ResourceQueueTest {
         return queue;
     }
 
+    @Tag("full")
     @Test
     void sharedArrivalsDelayTwoQueuesAlikeAndByTheWaitOfMD1() {
         var shared = new SharedArrivals(3, 0.7 * SECOND / SERVICE, Arrivals.of(0.7 * SECOND / SERVICE, SERVICE));

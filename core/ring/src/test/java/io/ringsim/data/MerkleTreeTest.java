@@ -9,9 +9,11 @@ import io.ringsim.runtime.Randomness;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class MerkleTreeTest {
+    @Tag("full")
     @Test
     void findsDifferencesWithLittleOverstreaming() {
         for (int seed = 0; seed < 200; seed++) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PartitionTest {
@@ -80,6 +81,7 @@ class PartitionTest {
         }
     }
 
+    @Tag("full")
     @Test
     void rowsStaySortedForAnyInsertionOrder() {
         for (int seed = 0; seed < 20; seed++) {

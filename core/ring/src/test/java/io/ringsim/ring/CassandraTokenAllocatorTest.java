@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -88,6 +89,7 @@ class CassandraTokenAllocatorTest {
         }
     }
 
+    @Tag("full")
     @Test
     void balancesALargeRing() {
         var shares = grow(DEFAULT, Partitioner.MURMUR3, 200, 1)

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,6 +44,7 @@ class ReplicationStrategyTest {
         return nodes.stream().map(NodeId::value).toList();
     }
 
+    @Tag("full")
     @Test
     void matchesTheReferenceImplementationForAnyRing() {
         for (long seed = 0; seed < SEEDS; seed++) {

@@ -44,6 +44,7 @@ import scala.runtime.IntRef;
 @Tag("agent")
 @SuppressWarnings("FutureReturnValueIgnored")
 class CallbackStateTest {
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({
         "field, the field Counter.total",
@@ -63,6 +64,7 @@ class CallbackStateTest {
         isReported(state, simulation -> run(simulation, Behaviors.setup(Counter::new), mistake));
     }
 
+    @Tag("full")
     @Test
     void aRaceIsOneKindOfFailureWhicheverAccessRevealsIt() {
         assertThatThrownBy(() -> SimulationSweep.seeds(10)
@@ -127,6 +129,7 @@ class CallbackStateTest {
         run(simulation, Behaviors.setup(Counter::new), "field");
     }
 
+    @Tag("full")
     @SimulationTest(seeds = 10, failOnFindings = true)
     void synchronizedAndLocalAccessesAreCorrect(Simulation simulation) {
         run(

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("agent")
-@Tag("full")
+@Tag("nightly")
 class PublicBugsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

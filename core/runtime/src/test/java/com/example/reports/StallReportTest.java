@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the report of a stall: work pulling never asks for another job if its worker leaves while a job is stored. */
 @Tag("agent")
 class StallReportTest {
+    @Tag("full")
     @Test
     void theReportShowsTheCauseAndFoldsTheIdleRetries() {
         var failure = catchThrowable(() -> SimulationSweep.seeds(1)

@@ -108,6 +108,7 @@ class TimelineTest {
         assertThat(failure).hasMessageContaining("tea").hasMessageNotContaining("Diverges");
     }
 
+    @Tag("full")
     @Test
     void undeliveredMessagesAndExceptionsAreShownHoweverEarlyTheyAre() {
         assertThat(report(simulation -> typed(simulation, 20_000)))
@@ -161,6 +162,7 @@ class TimelineTest {
                         "the test: calls drainAndComplete at TimelineTest.java:", "the test: FAILS", " cancel");
     }
 
+    @Tag("full")
     @Test
     void akkasOwnMessagesAreInTheFileButNotInTheReport() throws IOException {
         var report = report(TimelineTest::cluster);
@@ -198,6 +200,7 @@ class TimelineTest {
                 .contains("HostShard");
     }
 
+    @Tag("full")
     @Test
     void cyclesOfThreeHostsAreFoldedSoThatTheCauseRemains() throws IOException {
         var report = report(TimelineTest::heartbeats);

@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ringsim.runtime.RandomFault;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.runtime.Simulation;
+import io.ringsim.runtime.TestTier;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -35,7 +36,7 @@ class DirectoryOperationsTest {
     void randomOperationsHaveTheResultsAndExceptionsOfARealDirectory(@TempDir Path real) throws IOException {
         try (var simulation = Simulation.seeded(1)) {
             var simulated = simulation.directory("disk");
-            for (long step = 0; step < 3_000; step++) {
+            for (long step = 0; step < TestTier.choose(1_000, 3_000); step++) {
                 assertThat(outcome(simulated, step)).as("step " + step).isEqualTo(outcome(real, step));
                 assertThat(tree(simulated)).as("after step " + step).isEqualTo(tree(real));
             }

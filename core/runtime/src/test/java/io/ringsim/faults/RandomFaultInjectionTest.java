@@ -45,6 +45,7 @@ class RandomFaultInjectionTest {
         assertThat(simulation.isRunning(simulation.current(system))).isTrue();
     }
 
+    @Tag("full")
     @SimulationTest(
             seeds = 4,
             faults = {CRASH, PAUSE, JOURNAL_FAILURE, JOURNAL_REJECTION},
@@ -90,6 +91,7 @@ class RandomFaultInjectionTest {
                 .hasMessageNotContaining("PAUSE");
     }
 
+    @Tag("full")
     @Test
     void aCrashFallsBetweenTwoTurnsLateInARunAndAloneReproducesTheFailure() {
         var failing = LongStream.rangeClosed(1, 50)
@@ -130,6 +132,7 @@ class RandomFaultInjectionTest {
         }
     }
 
+    @Tag("full")
     @SimulationTest(
             seeds = 1,
             faults = {CRASH, PARTITION, PAUSE},

@@ -111,6 +111,7 @@ class SimulatedDirectoryTest {
                 .hasStackTraceContaining("was not fsynced");
     }
 
+    @Tag("full")
     @Test
     void aLogWithFsyncLosesNothing() {
         SimulationSweep.seeds(TestTier.count(500)).run(simulation -> appendAndCrash(simulation, true));
@@ -417,6 +418,7 @@ class SimulatedDirectoryTest {
         }
     }
 
+    @Tag("full")
     @Test
     void randomDiskFaultsRestartASystemThatStopsOnTheirErrors() {
         var kinds = EnumSet.noneOf(Injection.Kind.class);
@@ -483,6 +485,7 @@ class SimulatedDirectoryTest {
         });
     }
 
+    @Tag("full")
     @Test
     void aRandomCrashCanHitAllDisksAtOnceAndFallBetweenAWriteAndItsFsync() {
         SimulationSweep.seeds(25).faults(CRASH).run(simulation -> {
@@ -512,6 +515,7 @@ class SimulatedDirectoryTest {
                 .hasMessageContainingAll("DISK_FULL could never be injected", "Simulation.directory");
     }
 
+    @Tag("full")
     @Test
     void aCrashAfterAWriteToARealFileWarnsOnce(@TempDir Path real) throws IOException {
         var file = Files.createFile(real.resolve("log"));

@@ -32,6 +32,7 @@ class ClusterTest {
         }
     }
 
+    @Tag("full")
     @Test
     void anIsolatedHostDownsItselfAndItsShardsMove() {
         try (var simulation = Simulation.seeded(2)) {
@@ -53,6 +54,7 @@ class ClusterTest {
         }
     }
 
+    @Tag("full")
     @Test
     void aHostStaysPausedUntilItIsResumed() {
         try (var simulation = Simulation.seeded(3)) {

@@ -262,6 +262,7 @@ class HooksTest {
         }
     }
 
+    @Tag("full")
     @Test
     void anExecutableJarLoadsTheAgentByItself(@TempDir Path folder) throws Exception {
         var manifest = new Manifest();

@@ -29,6 +29,7 @@ class LevelBTest {
             "-XX:+IgnoreUnrecognizedVMOptions",
             "--sun-misc-unsafe-memory-access=allow");
 
+    @Tag("full")
     @Test
     void repeatedRunsHaveOneHash() {
         var hashes = new LinkedHashSet<Outcome>();

@@ -63,6 +63,7 @@ class BusyTest {
                 .hasMessageContainingAll("waited without a timeout", "metronome");
     }
 
+    @Tag("full")
     @Test
     void aLivelockNamesItsActorsAndMessages() {
         Behavior<Ball> player = Behaviors.receive((context, ball) -> {

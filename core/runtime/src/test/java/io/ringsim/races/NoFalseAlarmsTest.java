@@ -75,6 +75,7 @@ class NoFalseAlarmsTest {
         kit.stop(echo);
     }
 
+    @Tag("full")
     @SimulationTest(seeds = SEEDS)
     void theTestsAsksDoNotTimeOut(Simulation simulation) throws Exception {
         var echo = echo(ofMillis(2_990));
@@ -89,6 +90,7 @@ class NoFalseAlarmsTest {
         assertThat(answer).isCompletedWithValue("pong");
     }
 
+    @Tag("full")
     @SimulationTest(seeds = SEEDS)
     void aTimerFiresInTheSameWaitAsWithoutDelays() {
         echo(ofSeconds(60)).tell(probe.ref());
@@ -100,6 +102,7 @@ class NoFalseAlarmsTest {
         probe.expectMessage(ofMillis(20), "pong");
     }
 
+    @Tag("full")
     @SimulationTest(seeds = SEEDS)
     void delaysDoNotAddUpBeyondARepeatedWait() {
         var echo = echo(ofSeconds(10));
@@ -131,6 +134,7 @@ class NoFalseAlarmsTest {
         assertThat(latch.await(10, TimeUnit.MILLISECONDS)).isTrue();
     }
 
+    @Tag("full")
     @SimulationTest(seeds = 4 * SEEDS)
     void aTimerThatTickedDuringAPauseStillSeesWhatTheTestDoesNext(Simulation simulation) {
         var batch = new ArrayList<String>();
@@ -159,6 +163,7 @@ class NoFalseAlarmsTest {
         }
     }
 
+    @Tag("full")
     @SimulationTest(seeds = 4 * SEEDS)
     void aTimerThatAkkaCausesIsNotPostponedBehindTheTest() {
         var isRequested = new AtomicBoolean();
@@ -183,6 +188,7 @@ class NoFalseAlarmsTest {
         }
     }
 
+    @Tag("full")
     @SimulationTest(seeds = SEEDS)
     void tickCountsAndTheTimeAreExactAfterEachRun(Simulation simulation) {
         var ticks = new ArrayList<String>();

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * with as many.
  */
 @Tag("agent")
+@Tag("full")
 class RacesTest {
     private static final int ENOUGH = 200;
     private static final int COUNTED = Integer.getInteger("ringsim.races", 0);

@@ -86,11 +86,13 @@ class SearchTest {
         return timedOut.receiveMessage(ofMinutes(2));
     }
 
+    @Tag("full")
     @Test
     void findsATimeoutAfterManyAsks() {
         assertThat(find(simulation -> chargeTimesOut(1_000))).isPositive();
     }
 
+    @Tag("full")
     @Test
     void onePauseReproducesTheFailureWithoutTheOtherInjections() {
         Function<Simulation, Boolean> program = simulation -> chargeTimesOut(10);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Compares the search and the shrinking with a search that tries every order, without memoization or pruning. */
 class BruteForceTest {
-    private static final int HISTORIES = 10_000;
+    private static final int HISTORIES = TestTier.count(10_000);
     private static final int MAX_CALLS = 8;
 
     @Test

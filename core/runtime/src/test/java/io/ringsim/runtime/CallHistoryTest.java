@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the verdicts and the reports of histories that the test writes by hand. */
@@ -117,6 +118,7 @@ class CallHistoryTest {
         assertThat(report(history)).contains("this call cannot have its result").doesNotContain("write(1)");
     }
 
+    @Tag("full")
     @Test
     void aLostUpdateAfterHundredsOfCallsStartsFromTheirState() {
         var history = simulation.history(COUNTER);

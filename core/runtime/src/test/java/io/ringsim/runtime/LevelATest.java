@@ -39,6 +39,7 @@ class LevelATest {
         }
     }
 
+    @Tag("full")
     @ParameterizedTest
     @EnumSource
     void anotherSeedGivesAnotherTrace(SchedulingPolicy policy) {

@@ -108,6 +108,7 @@ class FindingsTest {
         };
     }
 
+    @Tag("full")
     @Test
     void anAssertionThatNeedsAPauseIsPrintedAndPasses() {
         var outcome = run(SWEEP, simulation -> orderIsConfirmed(simulation, "stock"));
@@ -133,6 +134,7 @@ class FindingsTest {
         assertThat(outcome.printed).doesNotContain("finding");
     }
 
+    @Tag("full")
     @Test
     void anAssertionThatAlsoFailsWithoutPausesFailsEverySeed() {
         var outcome = run(SWEEP, simulation -> {
@@ -201,6 +203,7 @@ class FindingsTest {
         assertThat(outcome.printed).containsSubsequence("finding in", "giving up", "one pause");
     }
 
+    @Tag("full")
     @Test
     void anActorThatGivesUpAfterAnErrorReplyThatNeedsNoPauseFails() {
         var outcome = run(SWEEP, errorReplies(answer -> StatusReply.error("no stock")));
@@ -208,6 +211,7 @@ class FindingsTest {
         assertThat(outcome.failure).contains("giving up", "20 of 20 seeds failed");
     }
 
+    @Tag("full")
     @Test
     void anActorThatGivesUpAfterAPipedStreamHasTimedOutIsAFinding() {
         var outcome = run(SimulationSweep.seeds(60), simulation -> {
@@ -237,6 +241,7 @@ class FindingsTest {
                         "order failed after", "IndexOutOfBoundsException", "Then the test failed", "one pause");
     }
 
+    @Tag("full")
     @Test
     void aFindingDoesNotHideALaterSeedThatFailsTheSameAssertionWithoutPauses() {
         var failed = new ArrayList<Boolean>(); // whether each failed run was out of stock
@@ -255,6 +260,7 @@ class FindingsTest {
         assertThat(outcome.failure).contains("1 of 60 seeds failed, first with seed 60", "no delay or fault");
     }
 
+    @Tag("full")
     @Test
     void aViolationInARerunOfAFindingFailsTheTest() {
         var outcome = run(SWEEP, simulation -> {
@@ -269,6 +275,7 @@ class FindingsTest {
         assertThat(outcome.printed).doesNotContain("The test passes");
     }
 
+    @Tag("full")
     @Test
     void aFindingAtTheSameAssertionDoesNotHideAnException() {
         var outcome = run(SimulationSweep.seeds(60), simulation -> {
@@ -291,6 +298,7 @@ class FindingsTest {
         assertThat(outcome.printed).contains("finding in").doesNotContain("failed after");
     }
 
+    @Tag("full")
     @Test
     void anAssertionAfterAHandledExceptionIsReportedSeparately() {
         var outcome = run(SWEEP, simulation -> {
@@ -312,6 +320,7 @@ class FindingsTest {
                 .containsOnlyOnce("Exceptions that supervisors handled");
     }
 
+    @Tag("full")
     @Test
     void aCounterInANameChangesNeitherTheSeedsNorTheReport() {
         var counter = new AtomicInteger(100);
@@ -325,6 +334,7 @@ class FindingsTest {
                 .contains("Diverges");
     }
 
+    @Tag("full")
     @Test
     void aCounterInTheNameOfAReferenceInsideAMessageIsNoDivergence() {
         var counter = new AtomicInteger();

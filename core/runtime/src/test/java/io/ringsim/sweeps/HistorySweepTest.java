@@ -81,6 +81,7 @@ class HistorySweepTest {
                 .hasMessageContaining("the history is not linearizable");
     }
 
+    @Tag("full")
     @Test
     void aViolationThatNeedsAPauseIsNoFindingEvenIfTheTestFailsFirst() {
         assertThatThrownBy(() -> SimulationSweep.seeds(60).run(simulation -> {

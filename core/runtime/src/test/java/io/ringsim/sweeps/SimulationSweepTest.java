@@ -54,6 +54,7 @@ class SimulationSweepTest {
                 catchThrowable(() -> SimulationSweep.seeds(60).run(body)).getMessage());
     }
 
+    @Tag("full")
     @Test
     void aFailureShrinksToOnePauseAndItsReplayGivesTheSameReport() {
         var last = new ArrayList<Simulation>();

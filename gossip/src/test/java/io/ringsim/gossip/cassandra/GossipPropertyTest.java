@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests the properties of gossip that must hold under any faults. {@code -Dringsim.seeds=N} runs more seeds. */
+@Tag("full")
 class GossipPropertyTest {
     /**
      * A joining node that is evicted just before the faults end is quarantined for 60 s, and must then be rediscovered.

@@ -12,6 +12,7 @@ import io.ringsim.spi.Membership;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -300,6 +301,7 @@ class GossiperTest {
         }
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(doubles = {0, 0.05})
     void lightPacketLossMarksNoNodeDown(double loss) {

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests several real hosts in one JVM, each with its own Artery transport on a free port. */
 @Timeout(120)
+@Tag("full")
 class ClusterLayerTest {
     private static final ClusterLayerSettings SETTINGS = ClusterLayerSettings.defaults();
     private static final ActorSystem<Void> WAITING = ActorSystem.create(Behaviors.empty(), "waiting");
@@ -140,7 +141,6 @@ class ClusterLayerTest {
         assertThat(a.ears("a1").picture()).containsExactly("a1 NORMAL [1]", "b1 NORMAL [2]");
     }
 
-    @Tag("full")
     @Test
     void aDownedHostTerminates() {
         var a = host().with("a1", 1, 1);

@@ -112,6 +112,7 @@ class GuestLayerTest {
                 .hasMessageContaining("akka.cluster.roles");
     }
 
+    @Tag("full")
     @Test
     void aLayerRestartsTenTimesWithoutAccumulatingActors() {
         var hosts = members("store", "store");
@@ -136,6 +137,7 @@ class GuestLayerTest {
         assertThat(a.events.violations()).isEmpty();
     }
 
+    @Tag("full")
     @Test
     void layersThatStopOrStartDuringAPartitionAreNoticedWhenItHeals() {
         var hosts = members("store", "store", "store");

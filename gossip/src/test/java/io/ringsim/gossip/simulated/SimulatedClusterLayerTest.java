@@ -13,6 +13,7 @@ import io.ringsim.runtime.Randomness;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -127,6 +128,7 @@ class SimulatedClusterLayerTest {
         }
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
     void viewsAgreeWhenTheFaultsEnd(long seed) {
@@ -373,6 +375,7 @@ class SimulatedClusterLayerTest {
         }
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
     void inALargeRingAllNodesLearnOfACrashThatNineDetect(long seed) {
@@ -418,6 +421,7 @@ class SimulatedClusterLayerTest {
         }
     }
 
+    @Tag("full")
     @Test
     void noNodeIsMarkedDownForHoursOnAHealthyNetwork() {
         try (var world = new ClusterWorld(4).ringAtRest(20)) {
@@ -431,6 +435,7 @@ class SimulatedClusterLayerTest {
     }
 
     /** A rule that passes everything makes every route variable, and each change of the rules resumes the gossip ticks. */
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"crash", "hold", "partition", "loss", "delay", "limit"})
     void skippingHeartbeatsAndGossipChangesNoDetectionTime(String fault) {

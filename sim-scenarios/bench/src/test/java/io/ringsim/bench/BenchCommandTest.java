@@ -8,6 +8,7 @@ import io.ringsim.cli.terminal.TextTable;
 import io.ringsim.report.Csv;
 import io.ringsim.workload.Percentiles;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class BenchCommandTest {
@@ -37,6 +38,7 @@ class BenchCommandTest {
         assertThat(ran.err()).contains("--slow-receiver", "applies only to the streaming benchmark");
     }
 
+    @Tag("full")
     @Test
     void benchIsListedIfTheBenchmarksArePresent() {
         assertThat(CommandResult.with("help").out()).contains("  bench ");

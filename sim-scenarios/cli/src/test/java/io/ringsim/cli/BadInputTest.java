@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Fuzzes the commands with malformed files. A command must exit with 0, 1 or 2, give a reason, and print no stack
  * trace. The other commands must accept what {@code import} writes. {@code -Dringsim.cases=100000} runs more cases.
  */
+@Tag("full")
 class BadInputTest {
     private static final int CASES = Integer.getInteger("ringsim.cases", TestTier.count(300));
     private static final String FILE = "FILE";

@@ -41,6 +41,7 @@ class CommandsTest {
         });
     }
 
+    @Tag("full")
     @ParameterizedTest
     @MethodSource("everyCommand")
     void everyCommandHasHelpWithAnExample(List<String> path) {
@@ -129,6 +130,7 @@ class CommandsTest {
         assertThat(operations).containsAll(AdminParameters.byOperation().keySet());
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({
         "rnu, run",
@@ -165,6 +167,7 @@ class CommandsTest {
                 .filter(line -> line.startsWith("  ringsim ") && !line.matches(".*([<>]|--live).*"));
     }
 
+    @Tag("full")
     @ParameterizedTest
     @MethodSource("examplesWithFiles")
     void theExamplesThatOnlyReadFilesRunAsPrinted(String example) {
@@ -240,6 +243,7 @@ class CommandsTest {
         }
     }
 
+    @Tag("full")
     @Test
     void aWrappedOutOfMemoryErrorIsNotReportedAsABug(@TempDir Path folder) {
         var ran = CommandResult.with(

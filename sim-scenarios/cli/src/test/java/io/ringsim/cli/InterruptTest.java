@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the command in a separate process and stops it with a signal. */
 @ExtendWith(HostLogs.class)
+@Tag("full")
 class InterruptTest {
     private static final String ENDLESS = """
         ringsim: 1
@@ -48,7 +49,6 @@ class InterruptTest {
         Files.writeString(folder.resolve("endless.yaml"), ENDLESS);
     }
 
-    @Tag("full")
     @Test
     void ctrlCSavesThePartialRun() throws Exception {
         var process = start("--seed", "7");
@@ -70,7 +70,6 @@ class InterruptTest {
         assertInterrupted(process.terminate(), "8");
     }
 
-    @Tag("full")
     @Test
     void aLongPlanShowsProgressAndStopsOnASignal() throws Exception {
         var process = java("plan", "endless.yaml", "--set", "model.shortcuts.large_steps=false");
@@ -85,7 +84,6 @@ class InterruptTest {
                 .doesNotContain("\tat ");
     }
 
-    @Tag("full")
     @Test
     void anInterruptedSweepStartsNoMoreSeedsAndSavesTheRunningOnes() throws Exception {
         var process = start("--seeds", "1..500", "--jobs", "2");
@@ -101,7 +99,6 @@ class InterruptTest {
                 .isEqualTo("interrupted");
     }
 
-    @Tag("full")
     @Test
     void anInterruptedSuiteNamesTheScenariosThatDidNotRun() throws Exception {
         var process = start("bootstrap", "--jobs", "1");
@@ -112,7 +109,6 @@ class InterruptTest {
         assertThat(folder.resolve("out/junit.xml")).content().contains("errors=\"2\"");
     }
 
-    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"TERM", "INT"})
     void aSignalledHostDrainsAndExitsGracefully(String signal) throws Exception {
@@ -132,7 +128,6 @@ class InterruptTest {
         assertThat(process.awaitExit()).isZero();
     }
 
-    @Tag("full")
     @Test
     void aFatalErrorOnAnAkkaThreadDoesNotExitWithZero() throws Exception {
         assertThat(exitCodeAfterErrorOn("stack", "ringsim-akka.actor", "up", "--nodes", "1", "--port", "0"))
@@ -144,7 +139,6 @@ class InterruptTest {
         assertThat(exitCodeAfterErrorOn("stack", "ringsim-http", "serve")).isEqualTo(70);
     }
 
-    @Tag("full")
     @Test
     void anExhaustedHeapOnAnAkkaThreadIsOneSentence() throws Exception {
         var process = java(FailingCommand.class, "heap", "ringsim-akka.actor", "up", "--nodes", "1", "--port", "0");

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,6 +56,7 @@ class OversizedInputTest {
         }
     }
 
+    @Tag("full")
     @Test
     void hoconSubstitutionsAreLimited() throws IOException {
         var expands = ":\\d+:1: the configuration expands";
@@ -101,6 +103,7 @@ class OversizedInputTest {
         assertRejected("up --port 0 --users", "a=b\n".repeat(1 << 20), ": exceeds the limit");
     }
 
+    @Tag("full")
     @Test
     void aDeviceIsReadOnlyUpToTheLimit() {
         var endless = Path.of("/dev/zero");
@@ -109,6 +112,7 @@ class OversizedInputTest {
         assertRejected(run(HOST, endless), "zero: exceeds the limit");
     }
 
+    @Tag("full")
     @Test
     void storedRunsAreLimited() throws IOException {
         Files.writeString(folder.resolve("verdict.json"), "[".repeat(50_000));

@@ -42,6 +42,7 @@ class PluginOptionTest {
         return result;
     }
 
+    @Tag("full")
     @Test
     void aScenarioWithPluginsIsValidatedSweptReplayedAndShrunk(@TempDir Path folder) {
         var plugin = "--plugin=" + buildJar(folder);

@@ -24,12 +24,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the live page in a real browser. The tests are skipped if no browser is on the PATH. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("full")
 class LivePageTest {
     private static final Path SUITES =
             Path.of(System.getProperty("ringsim.root"), "sim-scenarios/simulator/src/main/resources/suites");

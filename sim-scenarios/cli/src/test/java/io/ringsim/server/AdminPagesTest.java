@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 @Tag("agent")
 class AdminPagesTest {
+    @Tag("full")
     @Test
     void infoShowsTheMetadataAndWhichVotersAreUp() throws IOException {
         try (var hosts = SimulatedHostsTest.three(11)) {

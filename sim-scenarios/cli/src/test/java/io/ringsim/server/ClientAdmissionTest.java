@@ -19,12 +19,14 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Properties;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests clients of a host that requires authentication. */
 @ExtendWith(HostLogs.class)
+@Tag("full")
 class ClientAdmissionTest {
     private static final String PASSWORD = "only-for-this-test";
 

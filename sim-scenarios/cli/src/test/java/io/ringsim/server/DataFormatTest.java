@@ -19,6 +19,7 @@ import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +47,7 @@ class DataFormatTest {
         return IntStream.rangeClosed(1, DataFormat.VERSION);
     }
 
+    @Tag("full")
     @ParameterizedTest
     @MethodSource("versions")
     void aHostServesTheDataDirectoryOfEveryVersion(int version) throws IOException {

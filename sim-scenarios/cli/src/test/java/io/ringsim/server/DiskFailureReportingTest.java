@@ -80,6 +80,7 @@ class DiskFailureReportingTest {
         return hosts.state(1).orElseThrow().nodes().get(0).problem().orElse("");
     }
 
+    @Tag("full")
     @Test
     void aFullDiskIsLoggedWhenItBeginsAndWhenItEnds() {
         try (var hosts = three(21)) {
@@ -104,6 +105,7 @@ class DiskFailureReportingTest {
         }
     }
 
+    @Tag("full")
     @Test
     void aFullDiskIsNoProblemAsSoonAsItHasSpaceAgain() {
         try (var hosts = three(21)) {
@@ -131,6 +133,7 @@ class DiskFailureReportingTest {
         }
     }
 
+    @Tag("full")
     @Test
     void aQuarantinedTableIsLoggedOncePerHostStartUntilItsDirectoryIsRemoved() throws IOException {
         try (var hosts = three(23)) {
@@ -167,6 +170,7 @@ class DiskFailureReportingTest {
         }
     }
 
+    @Tag("full")
     @Test
     void aDamagedCommitLogStopsItsNodeUnlessItIsToBeSkipped() throws IOException {
         var node2 = new NodeId("host2-1");

@@ -48,6 +48,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -122,6 +123,7 @@ class EmbeddingTest {
         }
     }
 
+    @Tag("full")
     @Test
     void driversConnectToAHostWithCqlPorts(@TempDir Path directory) throws IOException {
         var taken = new ServerSocket(TestPorts.reserve(), 1, InetAddress.getLoopbackAddress());

@@ -35,6 +35,7 @@ import org.slf4j.LoggerFactory;
 
 /** Tests which peers running hosts accept, and the renewal of their keys. */
 @ExtendWith(HostLogs.class)
+@Tag("full")
 class HostTlsTest {
     private static final String PASSWORD = "only-for-this-test";
     private static final String SECRET = "the-secret-of-the-ring";
@@ -82,7 +83,6 @@ class HostTlsTest {
     }
 
     @Test
-    @Tag("full")
     void aHostWithoutTlsDoesNotJoin() throws IOException {
         try (var first = start("h1", seed, secret("h1", SECRET))) {
             awaitAlone(first);

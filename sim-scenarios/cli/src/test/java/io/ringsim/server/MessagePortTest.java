@@ -26,6 +26,7 @@ import org.slf4j.LoggerFactory;
 
 /** Tests connections to a host's Akka remoting port that do not come from another host. */
 @ExtendWith(HostLogs.class)
+@Tag("full")
 class MessagePortTest {
     private static final int TIMEOUT_MILLIS = (int) Wait.LIMIT.toMillis();
 
@@ -84,7 +85,6 @@ class MessagePortTest {
         }
     }
 
-    @Tag("full")
     @Test
     void anOversizedFrameClosesATlsConnectionToo() throws IOException {
         int port = TestPorts.reserve();

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the Prometheus metrics of a host. */
 @Tag("agent")
+@Tag("full")
 class PrometheusExporterTest {
     private static final Pattern ROW = Pattern.compile("\\| `([a-z_]+)` \\| (\\w+) \\|.*");
 

@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,6 +61,7 @@ class SnapshotRestoreTest {
         }
     }
 
+    @Tag("full")
     @Test
     void aSnapshotUnderWritesAndSchemaChangesIsLoadedIntoARingOfAnotherSize() throws IOException {
         var old = start("old", 4, 3);
@@ -138,6 +140,7 @@ class SnapshotRestoreTest {
         assertThat(ring.admin("clear-snapshot --tag ../data").err()).contains("not a valid name");
     }
 
+    @Tag("full")
     @Test
     void aLoadOfTheNodesOwnSnapshotsReportsTheRangesThatTheyLack() throws IOException {
         var ring = start("a", 2, 1);
@@ -161,6 +164,7 @@ class SnapshotRestoreTest {
                 .contains("this node has no snapshot auto-shop-notes-1.0");
     }
 
+    @Tag("full")
     @Test
     void aLoadedCounterAddsToTheIncrementsSinceTheDropOrTruncation() throws IOException {
         var ring = start("a", 1, 1);
@@ -183,6 +187,7 @@ class SnapshotRestoreTest {
         assertThat(ring.admin("snapshot --tag auto-shop-hits-3.0").err()).contains("reserved for DROP and TRUNCATE");
     }
 
+    @Tag("full")
     @Test
     void aDamagedOrPartialBackupIsNamedWithARemedyThatWorks() throws IOException {
         var ring = start("a", 3, 2);
@@ -218,6 +223,7 @@ class SnapshotRestoreTest {
         assertThat(ring.ids("SELECT id FROM shop.notes")).hasSize(60);
     }
 
+    @Tag("full")
     @Test
     void aLaterSnapshotOrColumnDropHidesDataUntilTheOlderSnapshotIsLoadedAloneIntoANewTable() throws IOException {
         var ring = start("a", 1, 1);

@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -208,6 +209,7 @@ class StorageConfHostTest {
     }
 
     /** Replaces each value of the file in turn. Any exception other than BadInput would be exit code 70. */
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"", "0", "-1", "2147483647", "1e-9", "a.b $c"})
     void noValueCausesAnInternalError(String odd) throws IOException {

@@ -94,6 +94,7 @@ class StorageConfRingTest {
         hosts.runFor(Duration.ofSeconds(10));
     }
 
+    @Tag("full")
     @Test
     void aRestartCreatesMissingColumnFamiliesAndAltersNone() {
         UnaryOperator<String> original = text -> text.replace("<AutoBootstrap>true", "<AutoBootstrap>false");
@@ -144,6 +145,7 @@ class StorageConfRingTest {
         }
     }
 
+    @Tag("full")
     @Test
     void aNodeThatJoinsTakesHalfOfTheKeysOfTheMostLoadedOne() {
         var configurations = IntStream.rangeClosed(1, 2).mapToObj(this::host).toList();

@@ -14,12 +14,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Queries the super column families of a host that was started from a {@code storage-conf.xml}. */
 @ExtendWith(HostLogs.class)
+@Tag("full")
 class SuperColumnFamilyTest {
     private static final String SECOND_DIRECTORY = "<DataFileDirectory>FOLDER/second</DataFileDirectory>";
     private static final String FILE = """

@@ -40,6 +40,7 @@ class ApplicationHabitsTest {
         members.close();
     }
 
+    @Tag("full")
     @Test
     void aMemberSavesItsStateWhileTheWholeClusterStops() {
         var all = members.hosts(3, Members.CLUSTER);
@@ -61,6 +62,7 @@ class ApplicationHabitsTest {
         assertThat(all).noneMatch(members.simulation::isRunning);
     }
 
+    @Tag("full")
     @Test
     void statementsGoToAnotherHostWhileTheirMemberLeaves() {
         members.hosts(3, Members.CLUSTER);
@@ -77,6 +79,7 @@ class ApplicationHabitsTest {
         assertThat(members.await(ring.init().state()).nodes().get(0).mode()).isEqualTo(Mode.DECOMMISSIONED);
     }
 
+    @Tag("full")
     @Test
     void aPutOnAMemberWhoseClockIsBehindSupersedesWhatItRead() {
         var all = members.hosts(3, Members.CLUSTER);
@@ -91,6 +94,7 @@ class ApplicationHabitsTest {
         assertThat(members.await(orders(all.get(2)).get("alice"))).contains("milk");
     }
 
+    @Tag("full")
     @Test
     void aNewVersionCreatesTheTablesThatItLists() {
         members.hosts(3, Members.CLUSTER);
@@ -103,6 +107,7 @@ class ApplicationHabitsTest {
                 Ring.get(next).table("Sales.Carts", Codec.utf8(), Codec.utf8()).put("alice", "tea", ALL));
     }
 
+    @Tag("full")
     @Test
     void theRingRunsWithSerializeMessages() {
         var all = members.hosts(
@@ -119,6 +124,7 @@ class ApplicationHabitsTest {
         members.assertFails(Ring.get(refused).ready(), Kind.FAILED, "two replicas of a range on one member");
     }
 
+    @Tag("full")
     @Test
     void aMemberThatWouldMakeEnoughForAllReplicasRefusesToShareThem() {
         var settings = Members.CLUSTER + "ringsim.host { nodes = 2, initial-hosts = 2 }";
@@ -128,6 +134,7 @@ class ApplicationHabitsTest {
                 Ring.get(members.host(settings)).ready(), Kind.FAILED, "two replicas of a range on one member");
     }
 
+    @Tag("full")
     @Test
     void threeMembersOfTwoNodesSurviveOneCrash() {
         var all = members.hosts(

@@ -68,6 +68,7 @@ class ClusteredRingTest {
         members.close();
     }
 
+    @Tag("full")
     @Test
     void aMemberWithoutTheRoleServesValuesLargerThanAFrame() {
         startRing();
@@ -125,6 +126,7 @@ class ClusteredRingTest {
                         .contains("tea"));
     }
 
+    @Tag("full")
     @Test
     void aHostKeepsItsDefaultNameAtAnotherAddress() {
         var first = store("ringsim.host { initial-hosts = 1, nodes = 2 }");
@@ -137,6 +139,7 @@ class ClusteredRingTest {
         assertThat(members.await(orders(web).get("alice", QUORUM))).contains("tea");
     }
 
+    @Tag("full")
     @Test
     void aDirectoryOfAnotherRingStopsOnlyItsHost() {
         startRing();
@@ -153,6 +156,7 @@ class ClusteredRingTest {
         assertThat(members.await(orders(foreign).get("alice", ALL))).contains("tea");
     }
 
+    @Tag("full")
     @Test
     void aFullDiskFailsOnlyTheWritesThatNeedIt() {
         startRing();
@@ -169,6 +173,7 @@ class ClusteredRingTest {
         members.await(orders(stores.get(0)).put("bob", "tea", ALL));
     }
 
+    @Tag("full")
     @Test
     void aRunningHostStopsWhenTheDirectoryOfItsNodeDisappears() {
         startRing();
@@ -180,6 +185,7 @@ class ClusteredRingTest {
         members.assertFails(terminated, Kind.FAILED, "missing, empty or not mounted");
     }
 
+    @Tag("full")
     @Test
     void aMinorityIsUnavailableUntilThePartitionHeals() {
         startRing();
@@ -228,6 +234,7 @@ class ClusteredRingTest {
         assertThat(members.all(orders(web).scan(ALL), web)).hasSize(401);
     }
 
+    @Tag("full")
     @Test
     void aHostThatMustRejoinRestartsOnlyItsOwnActors() {
         startRing();
@@ -241,6 +248,7 @@ class ClusteredRingTest {
         assertThat(members.await(orders(web).get("alice", ALL))).contains("tea");
     }
 
+    @Tag("full")
     @Test
     void fileStreamingAndMembershipRunBesideTheRing(@TempDir Path directory) throws IOException {
         startRing();
@@ -304,6 +312,7 @@ class ClusteredRingTest {
         assertThat(members.await(orders(web).get("alice", ALL))).contains("tea");
     }
 
+    @Tag("full")
     @Test
     void aFailedBootstrapIsReportedAndCanBeCancelled() {
         startRing();

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The supervision of a node's CQL server, with fake servers. */
@@ -90,6 +91,7 @@ class CqlListenerTest {
                 .containsExactly(Optional.of("its CQL server is starting"), Optional.empty());
     }
 
+    @Tag("full")
     @Test
     void aPortThatIsTakenIsTriedAgain() {
         List<Server> servers = List.of(CqlListenerTest::closed, CqlListenerTest::closed, CqlListenerTest::listening);

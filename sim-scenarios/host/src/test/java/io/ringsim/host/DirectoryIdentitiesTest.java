@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -278,6 +279,7 @@ class DirectoryIdentitiesTest {
         host.refusal().hasMessageStartingWith("more is an older copy");
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"new", "used", "accepted"})
     void aCrashAtAnyPointOfAStartCausesNoRefusal(String state) throws IOException {

@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An embedded host with real threads, and without files. */
+@Tag("full")
 class InMemoryRingTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 

@@ -77,6 +77,7 @@ class LocalRingTest {
                 .hasMessageContainingAll("did you mean ring-delay?", "request-timeout: cannot be overridden");
     }
 
+    @Tag("full")
     @Test
     void requestsWaitForTheHostAndApplyInTheOrderOfTheirCalls() {
         var orders = orders(system);
@@ -172,6 +173,7 @@ class LocalRingTest {
                 "serialization-bindings");
     }
 
+    @Tag("full")
     @Test
     void anAddedNodeReportsItsProgressAndStartsWithTheHost() {
         var events = new ArrayList<RingEvent>();
@@ -209,6 +211,7 @@ class LocalRingTest {
         members.assertFails(orders(system).get("a", ONE), Kind.UNAVAILABLE, "call Ring.init");
     }
 
+    @Tag("full")
     @Test
     void aBootstrapThatWasRejectedCanBeRequestedAgain() {
         var first = bootstrapSlowly();
@@ -219,6 +222,7 @@ class LocalRingTest {
         members.await(host.bootstrap("shop-5").result());
     }
 
+    @Tag("full")
     @Test
     void aSnapshotIsTakenDuringABootstrapAndRestoresATruncatedTable() {
         var node = host.node("shop-1");
@@ -257,6 +261,7 @@ class LocalRingTest {
         assertThat(members.await(orders(system).get("alice", ALL))).contains("tea");
     }
 
+    @Tag("full")
     @Test
     void aPowerLossLosesUnsyncedWritesButAShutdownFlushes() throws IOException {
         members.await(orders(system).put("alice", "tea", ALL));
@@ -311,6 +316,7 @@ class LocalRingTest {
                         "did you mean initial-hosts", "canonical.port", "did you mean tables", "cql-tls.kye");
     }
 
+    @Tag("full")
     @Test
     void aStreamPortBeyondLoopbackNeedsTlsOnBothPortsOrAnOptOut(@TempDir Path folder) throws IOException {
         var open = "ringsim.host { bind-address = \"0.0.0.0\", stream-port = 25521 }\n";

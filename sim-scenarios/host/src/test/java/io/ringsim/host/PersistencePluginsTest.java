@@ -189,6 +189,7 @@ class PersistencePluginsTest {
         return IntStream.rangeClosed(first, last).mapToObj(String::valueOf).toArray();
     }
 
+    @Tag("full")
     @Test
     void aPersistOfTwentyThousandEventsIsStoredAllOrNone() {
         assertThat(write(atomic("first", 1, numbers(1, 20_000))))
@@ -260,6 +261,7 @@ class PersistencePluginsTest {
         assertThat(replay(1, 9, 9)).containsExactly("old", "new", 2L);
     }
 
+    @Tag("full")
     @Test
     void aWriteJustBelowItsLimitSucceedsAndALargerOneIsRejectedInTheApplicationsTerms() {
         int conditional = (7 << 20) - (32 << 10);

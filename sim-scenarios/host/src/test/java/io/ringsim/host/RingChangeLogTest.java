@@ -18,6 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /** The lines that embedded hosts of two nodes each log about their ring. */
 @Tag("agent")
+@Tag("full")
 class RingChangeLogTest {
     private final Members members = new Members();
     private final ListAppender<ILoggingEvent> appender = new ListAppender<>();

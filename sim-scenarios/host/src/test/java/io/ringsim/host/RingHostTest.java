@@ -49,6 +49,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The commands for single nodes, on a host with one node and disks in memory, under virtual time. */
@@ -130,6 +131,7 @@ class RingHostTest {
         assertThat(names).allMatch(this::has);
     }
 
+    @Tag("full")
     @Test
     void aCrashDuringABootstrapFailsItAndTheRestartedNodeJoins() {
         var bootstrap = addSlowly(SECOND);
@@ -140,6 +142,7 @@ class RingHostTest {
         assertThat(state().nodes()).hasSize(2).allMatch(HostedNode::isSettled);
     }
 
+    @Tag("full")
     @Test
     void aCancelledJoinIsWithdrawnAndStaysCancelledUntilItIsResumed() throws IOException {
         var names =
@@ -163,6 +166,7 @@ class RingHostTest {
         assertThat(names).allMatch(this::has);
     }
 
+    @Tag("full")
     @Test
     void aRestartResumesACancelledJoin() {
         var unused = addSlowly(SECOND);

@@ -63,6 +63,7 @@ class TableTest {
                 .containsOnly("put=new", "replace=new", "deleted=new", "absent=new", "unordered=old");
     }
 
+    @Tag("full")
     @Test
     void writesInFlightKeepTheirOrderAboveALaterTimestamp() {
         putFromTheFuture("key");
@@ -85,6 +86,7 @@ class TableTest {
         assertThat(members.await(orders.putIfAbsent("key", "milk"))).isFalse();
     }
 
+    @Tag("full")
     @Test
     void aConditionalWriteThatPaxosCannotStoreIsRejected() {
         members.assertFails(orders.putIfAbsent("key", "x".repeat(9 << 20)), Kind.INVALID, "oversized mutation");

@@ -8,6 +8,7 @@ import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -58,6 +59,7 @@ class DatacentersTest {
         session.execute(order("alice", DefaultConsistencyLevel.EACH_QUORUM));
     }
 
+    @Tag("full")
     @Test
     void theOtherDatacenterServesWhileOneIsStopped(CqlSession session) {
         session.execute(order("bob", DefaultConsistencyLevel.EACH_QUORUM));
@@ -71,6 +73,7 @@ class DatacentersTest {
         }
     }
 
+    @Tag("full")
     @Test
     void anAddedNodeJoinsTheNextDatacenterWithoutLosingRows(CqlSession session) {
         IntStream.range(0, 50).forEach(i -> session.execute(order("carol" + i, DefaultConsistencyLevel.ALL)));

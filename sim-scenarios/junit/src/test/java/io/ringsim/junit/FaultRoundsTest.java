@@ -7,10 +7,12 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Injects faults while every core is busy, and sends requests at once. {@code -Dringsim.rounds=200} runs more rounds. */
+@Tag("full")
 class FaultRoundsTest {
     private static final SimpleStatement WRITE =
             SimpleStatement.newInstance("INSERT INTO orders (who, at) VALUES ('alice', 1)");

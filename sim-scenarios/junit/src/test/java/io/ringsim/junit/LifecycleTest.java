@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -119,6 +120,7 @@ class LifecycleTest {
         assertThat(summary.getTestsSucceededCount()).isEqualTo(tests);
     }
 
+    @Tag("full")
     @Test
     void aSharedRingServesParallelClassesAndLaterLaunchesWhileUnsharedRingsAreClosed() {
         assertPass(2, First.class);
@@ -141,6 +143,7 @@ class LifecycleTest {
                                         "the rule timeout for 'INSERT INTO ordres' never fired; the ring received INSERT test.orders"));
     }
 
+    @Tag("full")
     @Test
     void aRingStartsAndClosesWithoutAFramework() {
         try (var ring = TestRing.ofNodes(1).schema("orders.cql").start()) {

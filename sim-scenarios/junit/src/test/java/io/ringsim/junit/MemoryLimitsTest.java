@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +52,7 @@ class MemoryLimitsTest {
         }
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"", " WHERE k = 0", " WHERE tag = 7", " WHERE c >= 0 ALLOW FILTERING"})
     void largeRowsComeInShortPages(String restriction) {
@@ -95,6 +97,7 @@ class MemoryLimitsTest {
                 .containsExactly(List.of(1), List.of(2), List.of(3));
     }
 
+    @Tag("full")
     @Test
     void theSchemaGrowsOnlyUpToItsLimit() {
         var create = "CREATE TABLE large.%s (k int PRIMARY KEY) WITH comment = '" + "x".repeat(1_200_000) + "'";

@@ -10,6 +10,7 @@ import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -59,6 +60,7 @@ class RolesTest {
         return session.execute(statement).map(row -> row.getString(0)).all();
     }
 
+    @Tag("full")
     @Test
     void aRoleLogsInWithItsLatestPasswordUntilItIsDropped(CqlSession admin) {
         admin.execute("CREATE ROLE shop WITH HASHED PASSWORD = '" + HASH + "' AND LOGIN = true");

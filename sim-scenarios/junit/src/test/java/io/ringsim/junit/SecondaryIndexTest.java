@@ -8,6 +8,7 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.cql.TraceEvent;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -22,6 +23,7 @@ class SecondaryIndexTest {
                 .toList();
     }
 
+    @Tag("full")
     @Test
     void everyKindOfIndexReturnsTheRowsOfAScan(CqlSession session) {
         for (var table : List.of("plain", "indexed")) {

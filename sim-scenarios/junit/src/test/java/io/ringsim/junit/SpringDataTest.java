@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.dao.OptimisticLockingFailureException;
@@ -80,6 +81,7 @@ class SpringDataTest {
         return repository;
     }
 
+    @Tag("full")
     @Test
     void anEntityIsFoundByItsIndexAndAnOldVersionOfItIsRefused(CqlSession session) {
         var customers = repository(session, Customers.class);

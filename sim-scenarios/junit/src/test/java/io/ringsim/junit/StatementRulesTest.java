@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -149,6 +150,7 @@ class StatementRulesTest {
         assertThat(RING.statements("BATCH").asked()).hasSize(2);
     }
 
+    @Tag("full")
     @Test
     void anOverflowOfTheRecordedStatementsIsReported(CqlSession session) {
         RING.statements("orders").timeOut();

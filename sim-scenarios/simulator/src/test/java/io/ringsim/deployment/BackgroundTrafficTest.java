@@ -142,6 +142,7 @@ class BackgroundTrafficTest {
         }
     }
 
+    @Tag("full")
     @Test
     void aNodeWithoutAQuorumServesNothing() {
         try (var ring = RequestLatencyTest.start(RING)) {
@@ -170,6 +171,7 @@ class BackgroundTrafficTest {
         }
     }
 
+    @Tag("full")
     @Test
     void leveledCompactionUsesTheDiskMostAndTimeWindowsLeast() {
         double sizeTiered = diskUtilization(BUSY);
@@ -178,6 +180,7 @@ class BackgroundTrafficTest {
         assertThat(diskUtilization(BUSY.replace("STCS", "TWCS"))).isLessThan(sizeTiered * 0.9);
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"16KiB", "0B"})
     void aThrottleThatCompactionCannotKeepUpWithSlowsReadsDown(String readSize) {
@@ -209,6 +212,7 @@ class BackgroundTrafficTest {
                 .isCloseTo(100 * (2 * 1000 * 1024L - (1 << 20)), withinPercentage(3));
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -241,6 +245,7 @@ class BackgroundTrafficTest {
         assertThat(run.nodes().get(3).load()).isGreaterThan((1L << 30) + 500 * 1000 * 1024L);
     }
 
+    @Tag("full")
     @Test
     void aStreamIsLimitedByItsCpuCost() {
         var run = passing(JOIN + "model: { cpu: { per_streamed_mib: 100ms } }");
@@ -252,6 +257,7 @@ class BackgroundTrafficTest {
         assertThat(streamingTime(run).toMillis()).isCloseTo(100 * (most >> 20), withinPercentage(5));
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

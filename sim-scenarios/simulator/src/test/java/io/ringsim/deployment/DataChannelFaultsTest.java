@@ -86,6 +86,7 @@ class DataChannelFaultsTest {
         hosts.simulation().network().partition(hosts.address(1), hosts.address(2));
     }
 
+    @Tag("full")
     @Test
     void aCorruptFileIsRetriedWithinItsSession() {
         streamPartOfAFile();
@@ -98,6 +99,7 @@ class DataChannelFaultsTest {
         assertThat(resent).isEqualTo(1);
     }
 
+    @Tag("full")
     @Test
     void aCorruptFileFailsItsSessionIfTheHostAllowsNoRetry() {
         var keys = ConfigFactory.parseString(configuration(2) + "ringsim.host.max-streaming-retries = 0");
@@ -109,6 +111,7 @@ class DataChannelFaultsTest {
         assertThat(joinWithAllRows().failed()).isEqualTo(1);
     }
 
+    @Tag("full")
     @Test
     void aFileStallsDuringAPartitionAndThenContinues() {
         streamPartOfAFile();
@@ -133,6 +136,7 @@ class DataChannelFaultsTest {
         joinWithAllRows();
     }
 
+    @Tag("full")
     @Test
     void aJoinSurvivesAPowerLossOfTheReceiverInTheMiddleOfAFile() {
         streamPartOfAFile();

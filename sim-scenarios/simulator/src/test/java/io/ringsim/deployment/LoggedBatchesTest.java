@@ -24,6 +24,7 @@ import io.ringsim.storage.engine.SyncMode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
  * applied completely or not at all, and completely if it was acknowledged. Run more seeds with
  * {@code -Dringsim.seeds=1000}.
  */
+@Tag("full")
 class LoggedBatchesTest {
     private static final int SEEDS = 2;
     private static final int BATCHES = 12;

@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * {@code -Dringsim.seeds=1..1000}.
  */
 @Tag("seeds")
+@Tag("full")
 class OperationsUnderWritesTest {
     private static final int SEEDS = 20;
     private static final int TRIES = 20;
@@ -80,7 +81,6 @@ class OperationsUnderWritesTest {
         assertThat(failures).isEmpty();
     }
 
-    @Tag("full")
     @ParameterizedTest
     @CsvSource({
         "move, 313", // a source crashed after its last file, before it could report the session

@@ -18,10 +18,12 @@ import io.ringsim.node.ClientCommand;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that the outcome of a conditional write stays decided when the replicas of its key change. */
+@Tag("full")
 class PaxosAcrossRingChangesTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final Bytes ROW = Bytes.utf8("lock");

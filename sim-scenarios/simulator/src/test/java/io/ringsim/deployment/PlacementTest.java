@@ -9,12 +9,14 @@ import io.ringsim.data.TableId;
 import io.ringsim.operation.Decommission;
 import io.ringsim.workload.Workload;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the invariants that are checked during topology changes. */
 class PlacementTest {
     private static final Duration HOURS = Duration.ofHours(2);
 
+    @Tag("full")
     @Test
     void holdWhileANodeJoinsAndAnotherLeaves() {
         try (var ring = Rings.of(5).rows(20, 100).start()) {
@@ -47,6 +49,7 @@ class PlacementTest {
         }
     }
 
+    @Tag("full")
     @Test
     void aPausedNodeNeedNotRespond() {
         try (var ring = Rings.of(3).rows(20, 100).start()) {

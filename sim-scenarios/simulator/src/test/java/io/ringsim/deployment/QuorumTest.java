@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
  * {@code -Dringsim.seed=N}.
  */
 @Tag("seeds")
+@Tag("full")
 class QuorumTest {
     private static final int SEEDS = 50;
     private static final int FAULTS = 2;

@@ -15,10 +15,12 @@ import io.ringsim.setup.RingSettings;
 import io.ringsim.storage.engine.SyncMode;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A node crashes permanently and is removed, while clients write and read at QUORUM through the other nodes. */
+@Tag("full")
 class RemovalTest {
     private static final int SEEDS = 10;
     private static final OperationSettings OPERATIONS =

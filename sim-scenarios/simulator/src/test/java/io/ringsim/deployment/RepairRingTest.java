@@ -27,11 +27,13 @@ import io.ringsim.storage.engine.SyncMode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests repair of rings with inconsistent replicas. */
+@Tag("full")
 class RepairRingTest {
     private static final Duration HOURS = Duration.ofHours(3);
     private static final OperationSettings OPERATIONS =

@@ -14,6 +14,7 @@ import io.ringsim.storage.engine.SyncMode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -140,6 +141,7 @@ class ReplaceRingTest {
         }
     }
 
+    @Tag("full")
     @Test
     void quorumReadsSeeEarlierQuorumWritesDuringAReplacement() {
         var violations = new ArrayList<String>();

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Follows the "Backup and restore" steps of the deployment guide while clients write. */
 @Tag("agent")
+@Tag("full")
 class RestoredRingTest {
     private static final Duration MINUTES = Duration.ofMinutes(5);
     private static final List<Integer> ALL = List.of(1, 2, 3);

@@ -103,6 +103,7 @@ class ReturningHostsTest {
         restart();
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"oldest", "middle", "newest"})
     void aHostWithoutOneOfItsSegmentsNamesIt(String which) throws IOException {
@@ -123,6 +124,7 @@ class ReturningHostsTest {
         assertStartsOnceAccepted();
     }
 
+    @Tag("full")
     @Test
     void aHostWithoutTheDirectoryOfATableNamesIt() throws IOException {
         start("");
@@ -148,6 +150,7 @@ class ReturningHostsTest {
         assertThat(refusal().orElseThrow()).contains(ORDERS + " is an older copy");
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aHostWhoseDirectoriesWereAllRestoredIsRefusedByTheOthers(boolean isCopiedWhileRunning) throws IOException {
@@ -177,6 +180,7 @@ class ReturningHostsTest {
         return hosts.state(host).orElseThrow().metrics().pastGcGrace();
     }
 
+    @Tag("full")
     @Test
     void onlyAHostThatWasAwayForLongerThanGcGraceReportsTheTable() {
         start("");
@@ -201,6 +205,7 @@ class ReturningHostsTest {
         assertThat(hosts.awaitServing(List.of(host), MINUTES)).isTrue();
     }
 
+    @Tag("full")
     @Test
     void aSettingKeepsSuchAHostOut() {
         start("long-absence = refuse");
@@ -214,6 +219,7 @@ class ReturningHostsTest {
                 .contains("exceeds gc_grace_seconds of [shop.orders]", "long-absence = warn");
     }
 
+    @Tag("full")
     @Test
     void anOutageOfAllHostsIsNoAbsence() {
         start("long-absence = refuse");
@@ -226,6 +232,7 @@ class ReturningHostsTest {
         assertThat(ALL).allSatisfy(host -> assertThat(pastGcGrace(host)).isEmpty());
     }
 
+    @Tag("full")
     @Test
     void aPartitionIsNoAbsenceAlsoIfAHostRestartsDuringIt() {
         start("");
@@ -240,6 +247,7 @@ class ReturningHostsTest {
         assertThat(ALL).allSatisfy(host -> assertThat(pastGcGrace(host)).isEmpty());
     }
 
+    @Tag("full")
     @Test
     void aScheduledRepairDeliversTheWritesThatAHostHasMissed() {
         var writes = start("repair-interval = 40s, max-hint-window = 0s");
@@ -264,6 +272,7 @@ class ReturningHostsTest {
         assertThat(hosts.state(1).orElseThrow().phase()).isEqualTo(RingHost.Phase.WAITING);
     }
 
+    @Tag("full")
     @Test
     void aHostUsesBothEndsOfABrokenLinkAlsoAfterItRestarts() {
         var writes = start("");

@@ -16,6 +16,7 @@ import io.ringsim.storage.Coverage;
 import io.ringsim.streaming.StreamingSettings;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -60,6 +61,7 @@ class RowsRingTest {
         }
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void aNodeJoinsWithItsRows(long seed) {
@@ -81,6 +83,7 @@ class RowsRingTest {
         }
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void aNodeLeavesAfterGivingItsRowsAway(long seed) {
@@ -96,6 +99,7 @@ class RowsRingTest {
         }
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void aNodeThatLostPowerWhileItJoinedIsResumed(long seed) {
@@ -118,6 +122,7 @@ class RowsRingTest {
         }
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void aSourceThatLostPowerStreamsItsDataAfterRestart(long seed) {
@@ -170,6 +175,7 @@ class RowsRingTest {
         }
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void aFullDiskFailsABootstrapWithoutATraceUntilThereIsSpaceAgain(long seed) {

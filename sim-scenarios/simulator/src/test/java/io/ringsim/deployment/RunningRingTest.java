@@ -12,11 +12,13 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RunningRingTest {
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void aNodeJoinsWithItsData(long seed) {
@@ -34,6 +36,7 @@ class RunningRingTest {
     }
 
     /** A view per node would make the work grow with the square of the ring's size. */
+    @Tag("full")
     @Test
     void eachViewOfTheRingIsComputedOnceForAllNodes() {
         try (var ring = Rings.of(20).start()) {
@@ -50,6 +53,7 @@ class RunningRingTest {
         }
     }
 
+    @Tag("full")
     @Test
     void aLargeRingLearnsOfADepartureFromItsVotersAlone() {
         try (var ring = Rings.of(110).data(0, 1).start()) {

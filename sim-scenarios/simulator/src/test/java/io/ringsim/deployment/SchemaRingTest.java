@@ -81,6 +81,7 @@ class SchemaRingTest {
         return values;
     }
 
+    @Tag("full")
     @Test
     @Tag("agent")
     void aTableIsOnAllNodesOfAnAkkaCluster() {

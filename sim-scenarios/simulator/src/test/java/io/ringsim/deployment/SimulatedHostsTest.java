@@ -15,6 +15,7 @@ import scala.Option;
 
 /** Tests complete hosts in virtual time. */
 @Tag("agent")
+@Tag("full")
 public class SimulatedHostsTest {
     private static final Duration MINUTES = Duration.ofMinutes(5);
 
@@ -78,7 +79,6 @@ public class SimulatedHostsTest {
     }
 
     /** Files are streamed through {@code DataChannels}, whose threads and sockets are simulated. */
-    @Tag("full")
     @Test
     void aHostThatJoinsHasTheDataOfItsRangesInEachRunTheSameWay() {
         assertThat(traceOfAJoin()).isEqualTo(traceOfAJoin());
@@ -172,7 +172,6 @@ public class SimulatedHostsTest {
                 "test");
     }
 
-    @Tag("full")
     @Test
     void aDeadHostIsDownedOnlyIfTheRingHasNoNodeOnIt() {
         try (var hosts = hosts(8, 4)) {

@@ -132,6 +132,7 @@ class StreamPacerTest {
         assertThat(seconds(steps.p95())).isCloseTo(seconds(chunks.p95()), withinPercentage(15));
     }
 
+    @Tag("full")
     @Test
     void aConditionAndItsFaultActAtTheirByte() {
         var result = run(
@@ -148,6 +149,7 @@ class StreamPacerTest {
         assertThat((double) received).isCloseTo(0.333 * total, within(16.0 * (1 << 20)));
     }
 
+    @Tag("full")
     @Test
     void aDiskFillsUpAtItsByte() {
         var text = scenario("overrides: [{ node: n7, disk: { capacity: 2GiB } }]", JOIN)

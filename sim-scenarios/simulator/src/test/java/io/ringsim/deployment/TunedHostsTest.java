@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** Hosts behave as the settings that they share with scenarios say. */
 @Tag("agent")
+@Tag("full")
 class TunedHostsTest {
     private static final Duration MINUTES = Duration.ofMinutes(5);
     private static final int ROWS = 20;

@@ -47,6 +47,7 @@ class WholeHostsTest {
         }
     }
 
+    @Tag("full")
     @Test
     void aNodeThatCrashedIsDownUntilItIsBack() {
         try (var ring = ring(3)) {
@@ -61,6 +62,7 @@ class WholeHostsTest {
         }
     }
 
+    @Tag("full")
     @Test
     void aPartitionedHostKeepsRunning() {
         try (var ring = ring(3)) {

@@ -88,6 +88,7 @@ class HistoryRecorderTest {
         assertHas(run.explain("queue1", "shop.orders"), "n1 logged row 1 / row 1 / write from n.");
     }
 
+    @Tag("full")
     @Test
     void aKillIsNotBlamedForATombstoneThatIsPurgedAtTheRestart() {
         var run = Run.of(RING + """
@@ -114,6 +115,7 @@ class HistoryRecorderTest {
                 "n2 lost value .* in the crash: the commit log was not synced; writes \\d+-\\d+");
     }
 
+    @Tag("full")
     @Test
     void showsTheCompactionThatPurgesATombstone() {
         var run = Run.of(RING + """

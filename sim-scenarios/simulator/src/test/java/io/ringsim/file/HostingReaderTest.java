@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,6 +52,7 @@ class HostingReaderTest {
         return ScenarioReader.read(Source.of("hosts.yaml", text), Path.of("."), List.of(), new Problems());
     }
 
+    @Tag("full")
     @Test
     void generatedTimelinesAreValidAndContainEveryKindOfStep() {
         var suite = ScenarioReader.read(SUITE);

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,6 +97,7 @@ class PluginsTest {
                 .hasToString("[[0], [1], [2], [3], [4], [5]]");
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({"ringsim, 10", "ringsim, 150", "0.6, 10", "2.1, 150", "4.1, 10"})
     void aDetectorDecidesWhenAPeerIsDown(String profile, int seconds) {
@@ -129,6 +131,7 @@ class PluginsTest {
         assertThat(result.reason()).contains("n3");
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -215,6 +218,7 @@ class PluginsTest {
         assertThat(clients.reads().succeeded()).isGreaterThan(50);
     }
 
+    @Tag("full")
     @Test
     void aLockFileRepeatsARunWithAllKinds() {
         var scenario = read(
@@ -233,6 +237,7 @@ class PluginsTest {
         assertThat(run(read(ScenarioLock.text(scenario, 42))).traceHash()).isEqualTo(result.traceHash());
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             model.failure_detector={ name: Timeout, bug: throws }  | failure detector plug-in 'Timeout' threw

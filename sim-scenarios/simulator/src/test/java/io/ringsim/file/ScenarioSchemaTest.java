@@ -10,6 +10,7 @@ import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
+import io.ringsim.runtime.TestTier;
 import io.ringsim.yaml.Yaml;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -98,7 +99,7 @@ class ScenarioSchemaTest {
 
     @Test
     void acceptsWhatTheWriterWrites() {
-        for (int seed = 0; seed < 100; seed++) {
+        for (int seed = 0; seed < TestTier.count(100); seed++) {
             String text = ScenarioWriter.write(new AnyScenario(seed).scenario());
 
             assertThat(errors(Source.of("any-" + seed, text))).isEmpty();

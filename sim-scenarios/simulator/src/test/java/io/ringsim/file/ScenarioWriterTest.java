@@ -8,6 +8,7 @@ import io.ringsim.runtime.TestTier;
 import io.ringsim.scenario.Scenario;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,6 +34,7 @@ class ScenarioWriterTest {
         assertThat(again(scenario)).isEqualTo(scenario);
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20})
     void readsBackAnyScenario(long seed) {

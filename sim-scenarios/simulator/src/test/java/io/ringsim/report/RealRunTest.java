@@ -13,6 +13,7 @@ import io.ringsim.scenario.Scenario;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +42,7 @@ class RealRunTest {
     @TempDir
     Path out;
 
+    @Tag("full")
     @Test
     void recordsTheRun() throws Exception {
         var scenario = scenario(GROW_AND_SHRINK);

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +45,7 @@ class RunFolderTest {
         assertThat(folder.resolve("scenario.lock.yaml")).hasContent("name: grow");
     }
 
+    @Tag("full")
     @Test
     void readsBackWhatItWrote() {
         for (long seed = 0; seed < 40; seed++) {
@@ -229,6 +231,7 @@ class RunFolderTest {
         }
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
                 "seed": 9,             |                    | has no "seed"

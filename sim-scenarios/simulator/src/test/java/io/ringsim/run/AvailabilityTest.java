@@ -14,6 +14,7 @@ import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckResult.Status;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests which failed requests fail a run. Each of the three nodes is a replica of every key. */
@@ -96,6 +97,7 @@ class AvailabilityTest {
         assertThat(run.reason()).contains("a write at LOCAL_QUORUM", "needs 2; healthy: n1, n2, n3)");
     }
 
+    @Tag("full")
     @Test
     void failuresThatAFailureDetectorCausesAreListed() {
         String clients = "workload: { clients: 2, rate: 2/s, keys: { count: 3 }, for: 30s }\n";
@@ -130,6 +132,7 @@ class AvailabilityTest {
         assertThat(new SweepResult().add(run).add(run).requests()).contains(writes.plus(writes));
     }
 
+    @Tag("full")
     @Test
     void contendedConditionalWritesMustMakeProgress() {
         String rest = """

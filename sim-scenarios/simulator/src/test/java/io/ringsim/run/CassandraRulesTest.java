@@ -19,6 +19,7 @@ import io.ringsim.storage.StreamableFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -66,6 +67,7 @@ class CassandraRulesTest {
         assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({
         "5.0, entire_sstable_stream_throughput_outbound, true, 60",

@@ -15,6 +15,7 @@ import io.ringsim.scenario.Scenario;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -65,6 +66,7 @@ class ChangingModelTest {
         assertThat(rebuild.ended().minus(rebuild.started()).toSeconds()).isBetween(min, max);
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({"3h, 0s, false", "0s, 3h, true"})
     void hintsFollowTheWindowThatWasSet(String configured, String window, boolean hasHints) {
@@ -146,6 +148,7 @@ class ChangingModelTest {
                 "expect=[{ p50: { min: 400ms, max: 450ms } }]");
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"fixed", "poisson"})
     void aWorkloadSendsTheAreaUnderItsStages(String arrivals) {

@@ -102,6 +102,7 @@ class ChaosTest {
         }
     }
 
+    @Tag("full")
     @Test
     void theLockFileContainsTheGeneratedStepsAndReplaysIdentically() {
         var lock = ScenarioReader.read(
@@ -177,6 +178,7 @@ class ChaosTest {
         assertThat(operations).containsExactlyInAnyOrderElementsOf(OperationGenerator.KINDS);
     }
 
+    @Tag("full")
     @Test
     void theSuiteAndItsSeedsSurviveWritingAndReading() {
         assertThat(reread(CHAOS)).isEqualTo(CHAOS);

@@ -117,6 +117,7 @@ class CheckResultsTest {
                 .hasMessageContaining("did you mean bytes are conserved?");
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aPaxosBugIsFoundWithAndWithoutARejectedRemoval(boolean hasRemoval) {
@@ -133,6 +134,7 @@ class CheckResultsTest {
         assertThat(run.invariants()).flatExtracting(InvariantRun::tolerated).isEmpty();
     }
 
+    @Tag("full")
     @Test
     void aPaxosBugIsStillFoundAfterACompletedRemoval() {
         var scenario = rows(SLOW_NETWORK, "mix: { adds: 100% }, for: 85s") + """
@@ -188,6 +190,7 @@ class CheckResultsTest {
                 .containsOnly("the disk of n1 was full, and a rejected write gets no hint [rejected-write]");
     }
 
+    @Tag("full")
     @Test
     void replicasAgreeOnlyOnceARepairHasBroughtTheMissedWrites() {
         var scenario = rows(", max_hint_window: 0s", "mix: { writes: 90% }, for: 10s") + """
@@ -207,6 +210,7 @@ class CheckResultsTest {
         assertThat(result(repaired, Check.REPAIR_UPDATES_REPLICAS).status()).isEqualTo(Status.PASSED);
     }
 
+    @Tag("full")
     @Test
     void aMissedWriteNamesTheExpiryOfHintsThatAreOlderThanGcGrace() {
         var scenario = rows(", storage: { gc_grace: 3s }", "mix: { writes: 90%, deletes: 0% }, for: 4s")

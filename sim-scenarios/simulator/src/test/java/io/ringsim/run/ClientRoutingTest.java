@@ -107,6 +107,7 @@ class ClientRoutingTest {
         });
     }
 
+    @Tag("full")
     @Test
     void counterAndConditionalWritesOnAClosedConnectionAreNotRetried() {
         var history = run(

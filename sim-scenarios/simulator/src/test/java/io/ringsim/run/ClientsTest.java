@@ -54,6 +54,7 @@ class ClientsTest {
         });
     }
 
+    @Tag("full")
     @Test
     void periodicCommitLogSyncLosesWritesOnPowerLoss() {
         String steps = """
@@ -84,6 +85,7 @@ class ClientsTest {
         assertThat(safe.outcome()).as(safe.reason()).isEqualTo(Verdict.PASSED);
     }
 
+    @Tag("full")
     @Test
     void aWriteAtAnyIsLostIfNeitherAReplicaNorAHintHasIt() {
         String steps = """

@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -96,6 +97,7 @@ class FailedAssertionsTest {
         return events.stream().filter(event -> event.focus().isPresent()).toList();
     }
 
+    @Tag("full")
     @Test
     void aFailureEndsTheRunAtOnceInEveryPhase() {
         var length = run(ring -> {}, RunListener.SILENT).virtualTime();

@@ -15,6 +15,7 @@ import io.ringsim.scenario.Scenario;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -93,6 +94,7 @@ class FailedJoinRulesTest {
                 .isTrue();
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             do: resume, reset_bootstrap_progress: true | true
@@ -127,6 +129,7 @@ class FailedJoinRulesTest {
         assertThatThrownBy(() -> read(RING.formatted("2.1") + steps)).hasMessageContaining("saves no progress");
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({"3.11, 3, 13", "4.1, 13, 23", "5.0, 93, 103"})
     void aDeadJoinerBlocksOtherJoinsForAMultipleOfTheRingDelay(String profile, int blocked, int free) {

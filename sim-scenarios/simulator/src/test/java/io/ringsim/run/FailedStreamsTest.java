@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -152,6 +153,7 @@ class FailedStreamsTest {
         assertNotExcused(withBug("  - { at: 1s, fault: crash, node: n3, restart_after: 1s }"));
     }
 
+    @Tag("full")
     @Test
     void onlyAChangeOfAStreamedTableWhileTheSessionIsOpenExcusesIt() {
         var truncate = TABLES + "  - { at: %s, do: truncate, table: %s, node: n1 }";

@@ -63,6 +63,7 @@ class FaultKindsTest {
     }
 
     @Tag("agent")
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"cluster", "akka-cluster"})
     void aResetFailsOnlyTheSessionOnItsLinkWhileALimitProlongsTheOthers(String membership) {

@@ -29,6 +29,7 @@ import java.util.function.Function;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Tests that no decision depends on the text of a violation. Each case runs twice: normally, and in a second copy of the
  * simulator's classes in which the constructor of {@link Violation} replaces every message with its hash.
  */
+@Tag("full")
 class GarbledViolationsTest {
     private static final String CONSTRUCTOR = "public Violation {";
 

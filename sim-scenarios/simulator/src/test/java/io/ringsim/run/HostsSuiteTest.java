@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs scenarios on whole hosts. Select the seeds of the sweep with {@code -Dringsim.seeds=1000..2000}. */
 @Tag("agent")
+@Tag("full")
 class HostsSuiteTest {
     private static final Path SUITES =
             Path.of(System.getProperty("ringsim.root"), "sim-scenarios/simulator/src/main/resources/suites");
@@ -61,7 +62,6 @@ class HostsSuiteTest {
                 .orElseThrow();
     }
 
-    @Tag("full")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             alter-on-the-minority-side | SCHEMA_CHANGES_SURVIVE
@@ -89,7 +89,6 @@ class HostsSuiteTest {
     }
 
     /** Found by seed 15 of the suite: the retry reached a restarting member, and never ended. */
-    @Tag("full")
     @Test
     void aBootstrapThatItsHostHasCompletedIsNotRetriedWhileTheHostRestarts() {
         var run = run(parse("""
@@ -114,7 +113,6 @@ class HostsSuiteTest {
     }
 
     /** Found by seed 18 of the suite: the host waited for its peers, and had not yet replayed the commit log. */
-    @Tag("full")
     @Test
     void aPowerLossSoonAfterTheRestartOfAKilledHostLosesNoOldWrites() {
         var run = run(parse("""
@@ -136,7 +134,6 @@ class HostsSuiteTest {
         assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
     }
 
-    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"replacement-misses-writes", "removal-misses-writes"})
     void quorumReadsNeedNoRepairAfterTheLossOfAHost(String name) {
@@ -154,7 +151,6 @@ class HostsSuiteTest {
         return TestTier.seedStream(2);
     }
 
-    @Tag("full")
     @ParameterizedTest
     @MethodSource("seeds")
     void hostsSurviveRandomFaultsOperationsAndSchemaChanges(long seed) {
@@ -166,7 +162,6 @@ class HostsSuiteTest {
         assertThat(check(run, Check.READS_ARE_CONSISTENT).examined()).isPositive();
     }
 
-    @Tag("full")
     @ParameterizedTest
     @MethodSource("seeds")
     void theChaosSuiteRunsOnWholeHosts(long seed) {
@@ -214,7 +209,6 @@ class HostsSuiteTest {
     }
 
     /** Seeds 18 and 99 of the suite: an inspection discarded the commit log, and a snapshot was retried for ever. */
-    @Tag("full")
     @Test
     void inspectingStoppedNodesLosesNoRowsAndAnExistingSnapshotEndsItsRetries() {
         var scenario = parse("""
@@ -252,7 +246,6 @@ class HostsSuiteTest {
     }
 
     /** Seed 68 of the suite: the shutdown waited for a stream that was blocked reading from a peer without power. */
-    @Tag("full")
     @Test
     void aHostShutsDownWhileItsStreamSourceIsSilent() {
         var scenario = parse("""
@@ -275,7 +268,6 @@ class HostsSuiteTest {
     }
 
     /** Bytes are conserved only in size-only tables, whose files are the only ones that can arrive corrupt just once. */
-    @Tag("full")
     @Test
     void everyFaultButDuplicateRunsOnWholeHostsAndSoDoesEveryCheck() {
         var faults = run(ScenarioReader.read(Golden.resource("scenarios/hosts/every-fault.yaml")), 1);
@@ -297,7 +289,6 @@ class HostsSuiteTest {
                 .isEmpty();
     }
 
-    @Tag("full")
     @Test
     void aBugPlantedInWholeHostsIsExplainedAndShrunk() {
         var runner = new RingRunner(parts -> new BuggySubsystems(Bug.LOSES_WRITES, parts));
@@ -331,7 +322,6 @@ class HostsSuiteTest {
         assertThat(shrunk.orElseThrow().scenario().timeline()).isEmpty();
     }
 
-    @Tag("full")
     @Test
     void aSlowDiskAndAModelWorkInAFoundingRing() {
         var run = run(parse("""
@@ -351,7 +341,6 @@ class HostsSuiteTest {
         assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
     }
 
-    @Tag("full")
     @Test
     void aHostThatNeverBecomesReadyFailsTheRun() {
         var runner = new RingRunner(parts -> new BuggySubsystems(Bug.NEVER_FORGIVES, parts));
@@ -371,7 +360,6 @@ class HostsSuiteTest {
         assertThat(check(run, Check.HOSTS_ARE_READY).status()).isEqualTo(CheckResult.Status.FAILED);
     }
 
-    @Tag("full")
     @Test
     void aRollingRestartOfHostsIsOneStepAndLosesNoRow() {
         var scenario = parse("""
@@ -399,7 +387,6 @@ class HostsSuiteTest {
                         assertThat(starts.get(1)).isEqualTo(starts.get(0)).isLessThan(starts.get(2)));
     }
 
-    @Tag("full")
     @Test
     void aHostWithTwoNodesBootstrapsWithoutARestart() {
         var run = run(parse("""
@@ -420,7 +407,6 @@ class HostsSuiteTest {
                 .containsExactly("bootstrap", "bootstrap");
     }
 
-    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"ring-replace-by-new-name", "founding-replace-by-new-name"})
     void aHostWithANewNameReplacesADeadOne(String name) {
@@ -432,7 +418,6 @@ class HostsSuiteTest {
                 .containsExactly("replace");
     }
 
-    @Tag("full")
     @Test
     void eachNodeOfANewHostReplacesItsOwnDeadNode() {
         var scenario = parse("""

@@ -100,6 +100,7 @@ class MetricsTest {
         assertThat(value(result, "balance")).isBetween(1.0, 1.3);
     }
 
+    @Tag("full")
     @Test
     void everyMetricOfARunCanBeAnExpectationAlsoInAStepAndInWindows() {
         var settings = new String[] {
@@ -125,6 +126,7 @@ class MetricsTest {
         assertThat(checked.traceHash()).isEqualTo(result.traceHash());
     }
 
+    @Tag("full")
     @Test
     void aWindowFindsAnOutageThatTheWholeRunHides() {
         var result = run(
@@ -158,6 +160,7 @@ class MetricsTest {
                         detail -> assertThat(detail).contains("only in size-only tables"));
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             expect=[{ metric: disk_usd.peak, max: 80% }]          | did you mean disk_used.peak?
@@ -209,6 +212,7 @@ class MetricsTest {
                 .isEqualTo(aliases);
     }
 
+    @Tag("full")
     @Test
     void aConditionWaitsUntilItHasBeenTrueForItsWholeTime() {
         var result = passed(ROWS, "workload={ rate: 10/s, for: 2m, consistency: ALL }", """
@@ -359,6 +363,7 @@ class MetricsTest {
     }
 
     /** The second setting is the remedy that the limit names. */
+    @Tag("full")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             THROTTLE       | stream_throughput_outbound: 5MiB/s           | stream_throughput_outbound: 10MiB/s
@@ -398,6 +403,7 @@ class MetricsTest {
                 .contains("(lower model.ring_delay and model.gossip_settle_wait)", "raise model.compaction_throughput");
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({"STCS", "LCS"})
     void aRepairStreamsANewReplicaOnceFromEachOtherAndCompactionFreesTheDuplicates(String compaction) {

@@ -41,6 +41,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Plants losses of data just inside and just outside the rules that excuse them. */
@@ -210,6 +211,7 @@ class PlantedLossesTest {
                 .anyMatch(check -> check.name().equals(Check.READS_ARE_CONSISTENT.title()) && check.failsRun());
     }
 
+    @Tag("full")
     @Test
     void aPowerLossExcusesOnlyTheIncrementsThatWereNotFsynced() {
         var starts = new AtomicInteger();

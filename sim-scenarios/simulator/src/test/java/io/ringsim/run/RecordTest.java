@@ -80,6 +80,7 @@ class RecordTest {
         return curve.get(i - 1) * (1 - share) + curve.get(i + 1) * share;
     }
 
+    @Tag("full")
     @Test
     void aSessionEndsWhenItsInitiatorCrashes() {
         var result = run("bootstrap-with-rows");

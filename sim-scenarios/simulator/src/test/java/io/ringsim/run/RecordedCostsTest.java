@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -139,6 +140,7 @@ class RecordedCostsTest {
         assertThat(seconds(cleanup.started(), cleanup.ended())).isCloseTo(160 / 80.0 + 80 / 40.0, withinPercentage(10));
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({"STCS, 1.5, 2", "TWCS, 1.01, 1.2", "LCS, 1.01, 1.3", "UCS, 1.01, 1.3"})
     void onlySizeTieredCompactionCopiesMuchOfALargeTableAtOnce(String strategy, double low, double high) {
@@ -219,6 +221,7 @@ class RecordedCostsTest {
         assertThat(sessionTimes(result)).allMatch(time -> time > 45);
     }
 
+    @Tag("full")
     @Test
     void aSessionThatWaitsLongerThanTheTransferTaskTimeoutForItsPermitCompletes() {
         var result = passed(
@@ -232,6 +235,7 @@ class RecordedCostsTest {
     }
 
     /** A tenth of the recorded writes, at a tenth of the throttle. */
+    @Tag("full")
     @Test
     void hintsOfFourKibibytesAreDeliveredAsRecorded() {
         var result = passed(

@@ -11,6 +11,7 @@ import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -50,6 +51,7 @@ class SpeculativeRetryTest {
                 .sum();
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -71,6 +73,7 @@ class SpeculativeRetryTest {
             """);
     }
 
+    @Tag("full")
     @Test
     void withoutSpeculationReadsFailUntilTheSnitchAvoidsTheReplica() {
         long withSnitch = failedReads(passed(SILENT, "model.speculative_retry=NONE"));
@@ -79,6 +82,7 @@ class SpeculativeRetryTest {
         assertThat(withSnitch).isPositive().isLessThan(withNeither / 2);
     }
 
+    @Tag("full")
     @Test
     void versionZeroSixHasNeitherMechanism() {
         assertThat(failedReads(passed(SILENT, "profile=0.6", "ring.datacenters.dc1.num_tokens=1")))

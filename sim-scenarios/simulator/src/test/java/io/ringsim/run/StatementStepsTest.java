@@ -16,6 +16,7 @@ import io.ringsim.verdict.CheckResult;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -72,6 +73,7 @@ class StatementStepsTest {
                 .isEmpty();
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"ringsim", "4.1"})
     void schemaChangesAndALostDiskWorkAndReplay(String profile) {

@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,6 +59,7 @@ class StatementWorkloadTest {
         return new RingRunner(parts -> new BuggySubsystems(bug, parts));
     }
 
+    @Tag("full")
     @Test
     void aCorrectNodePasses() {
         var run = new RingRunner().run(SCENARIO, 1, RunListener.SILENT);

@@ -33,6 +33,7 @@ class SuitesTest {
     private static final Path SUITES =
             Path.of(System.getProperty("ringsim.root"), "sim-scenarios/simulator/src/main/resources/suites");
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"bootstrap", "decommission", "cassandra-pitfalls/empty-seed-ignored"})
     void passesWithTheDefaultSeed(String suite) {
@@ -165,6 +166,7 @@ class SuitesTest {
         check("cassandra-pitfalls/source-stops-paused", 42, List.of("timeline.0.tokens=[100]"));
     }
 
+    @Tag("full")
     @Test
     void requestsToQueuesAreCountedWithTheOthersAlsoWhenTheyFail() {
         var file = Source.read(Golden.resource("queues.yaml"));
@@ -215,6 +217,7 @@ class SuitesTest {
         }
     }
 
+    @Tag("full")
     @ParameterizedTest
     @EnumSource(Profile.class)
     void everySuiteThatNamesNoProfileCanBeSweptUnderEach(Profile profile) throws IOException {

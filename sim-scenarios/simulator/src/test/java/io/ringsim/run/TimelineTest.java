@@ -59,6 +59,7 @@ class TimelineTest {
         return result;
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"ringsim", "0.6", "2.1", "4.1"})
     void aRollingRestartFailsNoRequestAndNeedsNoExemption(String profile) {
@@ -76,6 +77,7 @@ class TimelineTest {
                 .isEmpty();
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({"ringsim, true", "5.0, true", "5.0, false"})
     void aStepAfterATopologyChangeWaitsForTheRingUnlessItWantsTheRace(String profile, boolean waits) {

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the faults that target one type of message. */
@@ -132,6 +133,7 @@ class VerbFaultTest {
                 .startsWith("conditional writes are linearizable");
     }
 
+    @Tag("full")
     @Test
     void aFaultThatMatchedNothingSaysSo() {
         var run = pass(RunListener.SILENT, "{ at: 1s, fault: loss, message: TRACE, from: n1, next: 1 }");

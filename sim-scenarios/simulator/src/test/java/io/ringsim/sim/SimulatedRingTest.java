@@ -20,6 +20,7 @@ import io.ringsim.run.ScriptedRun;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A ring from {@link SimulatedRing#ofNodes} runs a scenario with all checks, as the ring of a {@code @RingTest} does. */
@@ -159,6 +160,7 @@ class SimulatedRingTest {
         }
     }
 
+    @Tag("full")
     @Test
     void aNodeThatLostItsDiskReplacesItself() {
         try (var ring = SimulatedRing.ofNodes(4).numTokens(4).rows(50, 100).start()) {

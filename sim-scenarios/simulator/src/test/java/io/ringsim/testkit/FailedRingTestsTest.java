@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -156,6 +157,7 @@ class FailedRingTestsTest {
                 .contains(Invariant.replicasHoldTheirRanges().name());
     }
 
+    @Tag("full")
     @Test
     void theRecordedScenarioHasTheSameEventsTraceAndChecks() {
         assertThat(failures(Rows.class, "grows")).isEmpty();

@@ -19,6 +19,7 @@ import io.ringsim.workload.Attempt;
 import java.time.Duration;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests that must pass, with all invariants. {@link FailedRingTestsTest} has those that must fail. */
@@ -132,6 +133,7 @@ class RingScenarioTest {
             assertThat(clients.history().attempts()).anyMatch(attempt -> attempt.result() instanceof Attempt.Failure);
         }
 
+        @Tag("full")
         @RingTest
         void clientsCanStartAfterTheRingHasChanged(SimulatedRing ring) {
             ring.add("n5").bootstrap().await();

@@ -82,6 +82,7 @@ class MessageTraceTest {
         assertThat(lines(read(profile))).isNotEmpty().noneMatch(line -> line.matches(RAW));
     }
 
+    @Tag("full")
     @Test
     void gossipNamesNodesAndStates() {
         assertThat(lines(read("2.1"), "GOSSIP_DIGEST_ACK", "Ack2"))
@@ -90,6 +91,7 @@ class MessageTraceTest {
                         line.matches(".* states .*n4 \\(generation \\d+, heartbeat \\d+\\).* STATUS:\\d+:BOOT,.*"));
     }
 
+    @Tag("full")
     @Test
     void aKeyAsPrintedSelectsItsRequestsAndTheirResponses() {
         var key = lines(SCENARIO, "MUTATION").stream()
@@ -106,6 +108,7 @@ class MessageTraceTest {
                 .anyMatch(line -> line.startsWith("READ_RSP"));
     }
 
+    @Tag("full")
     @Test
     void everyKeyInAMessageIsAKeyOfTheRun() {
         new RingRunner().run(SCENARIO, 1, new RunListener() {

@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * <p>{@code -Dringsim.golden=write} creates the file of the newest format if it is missing, and if the code is compatible with
  * all earlier files. It never changes a file. See "Change a format" in CONTRIBUTING.md.
  */
+@Tag("full")
 class FormatsTest {
     /** Each class that uses the codec, with the types that it writes, other than messages between nodes. */
     private static final Map<String, List<String>> CODEC_USERS = new TreeMap<>(Map.ofEntries(

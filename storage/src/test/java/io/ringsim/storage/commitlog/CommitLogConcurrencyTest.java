@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,6 +36,7 @@ class CommitLogConcurrencyTest {
         behind.shutdownNow();
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({"2, 64000, 4000", "4, 64000, 4000", "4, 20000, 500", "3, 400000, 100000"})
     void keepsEveryWriteOfEveryThreadInItsOrder(int threads, int segmentSize, int bufferSize) throws Exception {

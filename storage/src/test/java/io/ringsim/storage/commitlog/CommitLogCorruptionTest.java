@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CommitLogCorruptionTest {
@@ -27,6 +28,7 @@ class CommitLogCorruptionTest {
 
     private final List<Replayed> appended = new ArrayList<>();
 
+    @Tag("full")
     @Test
     void detectsEveryFlippedByteInAClosedLog() throws IOException {
         var disk = closedLog(8);
@@ -51,6 +53,7 @@ class CommitLogCorruptionTest {
         assertThat(replay(disk, STOPPING)).isEqualTo(appended);
     }
 
+    @Tag("full")
     @Test
     void neverReplaysCorruptDataFromAnUnclosedLog() throws IOException {
         var disk = SimulatedDisk.empty();
@@ -77,6 +80,7 @@ class CommitLogCorruptionTest {
         }
     }
 
+    @Tag("full")
     @Test
     void skipsOnlyCorruptEntries() throws IOException {
         var disk = closedLog(60);

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -51,6 +52,7 @@ class CommitLogCrashTest {
         return TestTier.seedStream(SEEDS);
     }
 
+    @Tag("full")
     @ParameterizedTest
     @MethodSource("seeds")
     void replaysDurableMutationsInOrderAndNothingElse(long seed) throws IOException {

@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs random file operations with power losses, and compares the surviving files with a model. */
+@Tag("full")
 class SimulatedDiskCrashTest {
     private static final int FILE = 6000;
 

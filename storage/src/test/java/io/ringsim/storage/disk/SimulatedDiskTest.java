@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SimulatedDiskTest {
@@ -87,6 +88,7 @@ class SimulatedDiskTest {
         assertThatThrownBy(() -> file.write(ByteBuffer.allocate(1), 0)).isInstanceOf(PowerLost.class);
     }
 
+    @Tag("full")
     @Test
     void aCrashKeepsARandomSubsetOfUnsyncedWrites() throws IOException {
         var file = disk.create("a");

@@ -32,6 +32,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Runs writes, reads, flushes and compactions concurrently on a real disk. No update may be lost, and no write may be
  * partly visible.
  */
+@Tag("full")
 class ConcurrentEngineTest {
     private static final int WRITERS = 2;
     private static final int READERS = 2;

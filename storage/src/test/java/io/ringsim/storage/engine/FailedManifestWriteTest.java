@@ -14,6 +14,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -124,6 +125,7 @@ class FailedManifestWriteTest extends TableWorld {
     }
 
     /** The restart reads a manifest that is not durable yet, and deletes the files that this manifest makes obsolete. */
+    @Tag("full")
     @ParameterizedTest
     @EnumSource
     void aPowerLossAfterARestartDoesNotBringBackTheOldManifest(Change change) throws IOException {

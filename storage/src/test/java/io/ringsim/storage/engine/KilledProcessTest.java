@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +40,7 @@ class KilledProcessTest {
      */
     private record ProcessRun(int threads, TreeSet<Long> acknowledged) {}
 
+    @Tag("full")
     @Test
     void losesNothingAcknowledgedHoweverOftenItIsKilled() throws Exception {
         var random = Randomness.of(42);

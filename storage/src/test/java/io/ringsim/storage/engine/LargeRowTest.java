@@ -21,6 +21,7 @@ import io.ringsim.storage.sstable.SSTableVerifier;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -50,6 +51,7 @@ class LargeRowTest extends TableWorld {
         }
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aRowAboveTheLimitIsNotReadButIsCompactedValidatedAndDeleted(boolean isStatic) throws IOException {

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
  *
  * <p>{@code -Dringsim.seeds=10000} runs more seeds, and {@code -Dringsim.seed=N} runs one.
  */
+@Tag("full")
 class StorageModelTest {
     private static final int SEEDS = 1_000;
     private static final int LENGTH = 120;

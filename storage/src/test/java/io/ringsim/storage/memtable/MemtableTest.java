@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,7 @@ class MemtableTest {
     private static final TableMetadata TABLE = TableMetadata.standard(new TableId("shop", "orders"));
     private static final Bytes COLUMN = Bytes.utf8("c");
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(
             strings = {"Murmur3Partitioner", "RandomPartitioner", "OrderPreservingPartitioner", "ByteOrderedPartitioner"

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the streamed entries of an index with a reference list. */
@@ -86,6 +87,7 @@ class IndexEntryCursorTest {
                 last.position() + last.size());
     }
 
+    @Tag("full")
     @Test
     void visitsTheEntriesWhosePartitionsStartInTheInterval() throws IOException {
         int blocks = 0;

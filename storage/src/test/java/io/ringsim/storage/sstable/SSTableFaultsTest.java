@@ -24,6 +24,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -266,6 +267,7 @@ class SSTableFaultsTest {
         return disk.operations();
     }
 
+    @Tag("full")
     @Test
     void aCrashAtAnyOperationLeavesAWholeSSTableOrNone() throws IOException {
         var source = source(10, Compression.LZ4);

@@ -24,12 +24,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SSTablePartsTest {
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(doubles = {0.1, 0.01, 0.001})
     void aBloomFilterMeetsItsFalsePositiveRate(double fpChance) {
@@ -149,6 +151,7 @@ class SSTablePartsTest {
         assertThat(disk.operations()).isEqualTo(operations);
     }
 
+    @Tag("full")
     @Test
     void manyThreadsReadARealDiskAtOnce(@TempDir Path folder) throws IOException {
         var readers = new ArrayList<SSTableReader>();

@@ -19,6 +19,7 @@ import io.ringsim.storage.disk.SimulatedDisk;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SSTableRoundTripTest {
@@ -48,6 +49,7 @@ class SSTableRoundTripTest {
         assertThat(drain(actual)).as(about).isEqualTo(drain(expected));
     }
 
+    @Tag("full")
     @Test
     void readsEverySliceAsItWasInMemory() throws IOException {
         for (long seed = 0; seed < SEEDS; seed++) {
@@ -84,6 +86,7 @@ class SSTableRoundTripTest {
         return UnfilteredRows.concat(parts);
     }
 
+    @Tag("full")
     @Test
     void scansRangesInOrderWhetherPartitionsAreReadOrSkipped() throws IOException {
         for (long seed = 0; seed < SEEDS; seed++) {
@@ -149,7 +152,7 @@ class SSTableRoundTripTest {
 
     @Test
     void statisticsMatchTheContent() throws IOException {
-        for (long seed = 0; seed < 100; seed++) {
+        for (long seed = 0; seed < TestTier.choose(25, 100); seed++) {
             var random = Randomness.of(seed).fork("statistics");
             var source = new RandomTable(random);
             var partitions = source.partitions(30);

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,7 @@ class SectionsTest {
     private final SimulatedDisk there = SimulatedDisk.empty();
     private int received;
 
+    @Tag("full")
     @Test
     void theReceivedDataMatchesTheRangesForAnyFragmentation() throws IOException {
         for (long seed = 0; seed < SEEDS; seed++) {
@@ -200,6 +202,7 @@ class SectionsTest {
         return all;
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void everyCorruptedByteIsDetected(boolean entire) throws IOException {

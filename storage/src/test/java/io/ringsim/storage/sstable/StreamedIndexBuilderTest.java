@@ -23,6 +23,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,6 +64,7 @@ class StreamedIndexBuilderTest {
         return all;
     }
 
+    @Tag("full")
     @Test
     void backgroundThreadsIndexTheKeysOfAllRuns(@TempDir Path folder) throws IOException {
         var reader = written(3_000);

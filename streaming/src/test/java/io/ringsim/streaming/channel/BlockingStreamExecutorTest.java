@@ -12,6 +12,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The number of threads that the executor for blocking streams starts. */
@@ -43,6 +44,7 @@ class BlockingStreamExecutorTest {
         }
     }
 
+    @Tag("full")
     @Test
     void sequentialTasksReuseOneThread() {
         Set<Thread> seen = ConcurrentHashMap.newKeySet();

@@ -10,9 +10,11 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Fuzzes the handshake of a host's data channel port. {@code -Dringsim.cases=10000} runs more cases. */
+@Tag("full")
 class ChannelHandshakeFuzzTest {
     private static final int CASES = Integer.getInteger("ringsim.cases", 300);
     private static final int GREETING = 24;

@@ -42,6 +42,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the resource limits of the CQL server. The node is a stub, and an interceptor answers the requests. */
@@ -229,6 +230,7 @@ class CqlServerLimitsTest {
         }
     }
 
+    @Tag("full")
     @Test
     void aStatementWithTooManyTokensIsRejected() throws IOException {
         var address = open("long", CqlServerLimits.defaults(), Interceptor.NONE);
@@ -251,6 +253,7 @@ class CqlServerLimitsTest {
         }
     }
 
+    @Tag("full")
     @Test
     void aStatementThatIsNestedTooDeeplyIsRejected() throws IOException {
         var address = open("deep", new CqlServerLimits(9, 9, 1 << 20, 9_000_000, LONG), Interceptor.NONE);

@@ -16,6 +16,7 @@ import io.ringsim.ring.NodeId;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a real host against a remote host that the test simulates frame by frame. */
@@ -218,6 +219,7 @@ class MessagingServiceTest {
                 .contains("uses messaging protocol version 1, but the other host uses version 2");
     }
 
+    @Tag("full")
     @Test
     void aHostThatNeverRespondsTimesOut() {
         post("one");
@@ -227,6 +229,7 @@ class MessagingServiceTest {
                 .endsWith("sent no heartbeat for 1s");
     }
 
+    @Tag("full")
     @Test
     void aHostThatStopsSendingHeartbeatsTimesOut() {
         post("one");

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -52,6 +53,7 @@ class RestartTest {
                         "b lost a: the messaging service of " + secondAddress + " stopped");
     }
 
+    @Tag("full")
     @Test
     void reconnectsToTheSuccessorOfAStoppedHost() {
         meet();
@@ -64,6 +66,7 @@ class RestartTest {
         meet();
     }
 
+    @Tag("full")
     @Test
     void oldConnectionsBreakBeforeARestartedHostsMessagesArrive() {
         meet();

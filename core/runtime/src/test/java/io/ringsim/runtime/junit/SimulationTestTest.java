@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.TestExecutionResult;
@@ -218,6 +219,7 @@ class SimulationTestTest {
         });
     }
 
+    @Tag("full")
     @Test
     void eachSeedIsReportedAsANamedTest() {
         assertThat(run("holds").names).containsExactly("seed 1", "seed 2", "seed 3", "seed 4", "seed 5");
@@ -242,6 +244,7 @@ class SimulationTestTest {
         assertThat(HASHES).containsKey(Randomness.of(3).fork("x").nextLong());
     }
 
+    @Tag("full")
     @Test
     void someSeedsFindTheRaceAndTheReportEndsWithTheReplayCommand() {
         var statuses = run("losesARace").statuses();
@@ -275,6 +278,7 @@ class SimulationTestTest {
                 .doesNotContainValue(Status.ABORTED);
     }
 
+    @Tag("full")
     @Test
     void failingSeedsAreReportedOnceWithTheMessagesOfTheFirst() throws IOException {
         var outcomes = run("hearsTheSecondFirst");
@@ -306,6 +310,7 @@ class SimulationTestTest {
                 .endsWith("-Dringsim.seed=3");
     }
 
+    @Tag("full")
     @Test
     void anUnsupervisedActorFailureFailsTheTest() {
         assertThat(run("hasAnActorThatFails", "ringsim.seed", "3").report())
@@ -325,6 +330,7 @@ class SimulationTestTest {
         assertThat(run("isUndecided", "ringsim.seeds", "3").statuses().values()).containsOnly(Status.ABORTED);
     }
 
+    @Tag("full")
     @Test
     void everyInvocationOfAFindingPassesUnlessThePropertyIsSet() {
         var outcomes = run("expectsAPunctualTimer");

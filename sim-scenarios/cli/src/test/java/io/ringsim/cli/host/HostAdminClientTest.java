@@ -36,6 +36,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -209,6 +210,7 @@ class HostAdminClientTest {
                 .startsWith("HTTP/1.1 200");
     }
 
+    @Tag("full")
     @Test
     @Order(1)
     void anIncompleteRequestTimesOut() throws IOException {
@@ -332,6 +334,7 @@ class HostAdminClientTest {
         assertThat(admin("token", "remove").exitCode()).isEqualTo(2);
     }
 
+    @Tag("full")
     @Test
     @Order(3)
     void aDecommissionReportsItsStepsToTheCallerAndToEventSubscribers() throws IOException {

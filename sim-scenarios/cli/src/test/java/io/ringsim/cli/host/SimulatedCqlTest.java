@@ -6,9 +6,11 @@ import io.ringsim.cli.CommandResult;
 import io.ringsim.cli.terminal.ExitCode;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SimulatedCqlTest {
+    @Tag("full")
     @Test
     void aSessionDemonstratesConsistencyLevels() {
         var ran = CommandResult.piped("""

@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -97,6 +98,7 @@ class UpAdminTest {
         assertThat(run("admin start n2").exitCode()).isEqualTo(ExitCode.FAILED);
     }
 
+    @Tag("full")
     @Test
     void aPartitionMakesReplicasUnavailable() {
         admin("partition n2");
@@ -116,6 +118,7 @@ class UpAdminTest {
         assertThat(admin("snapshot --tag without-n3")).doesNotContain("n3:");
     }
 
+    @Tag("full")
     @Test
     void theClockExpiresARowWhoseWriteWasRecorded() {
         assertThat(cql("INSERT INTO k.t (id) VALUES (1) USING TTL 86400").err()).isEmpty();

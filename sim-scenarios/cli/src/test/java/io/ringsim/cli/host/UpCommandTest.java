@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,6 +66,7 @@ class UpCommandTest {
         up.join();
     }
 
+    @Tag("full")
     @Test
     void theShellExecutesPipedStatements() {
         var ran = CommandResult.piped("""
@@ -101,6 +103,7 @@ class UpCommandTest {
         assertThat(ran.exitCode()).isEqualTo(ExitCode.OK);
     }
 
+    @Tag("full")
     @Test
     void aFailedStatementIsReportedAndExecutionContinues() {
         var ran =
@@ -111,6 +114,7 @@ class UpCommandTest {
         assertThat(ran.exitCode()).isEqualTo(ExitCode.FAILED);
     }
 
+    @Tag("full")
     @Test
     void aTracedStatementPrintsItsTrace() {
         var ran = CommandResult.piped("TRACING ON\nSELECT * FROM system.local;\n", "cql", address);

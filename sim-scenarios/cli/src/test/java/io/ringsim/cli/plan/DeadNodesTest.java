@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * itself, a receiver and a source dead. Members n1 to n6 are in token order, with replication factor 2: when n3 leaves,
  * n4 receives data from n2, and n5 from n4.
  */
+@Tag("full")
 class DeadNodesTest {
     private static final String RING = """
         ringsim: 1

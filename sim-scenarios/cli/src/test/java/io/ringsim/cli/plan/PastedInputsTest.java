@@ -6,6 +6,7 @@ import io.ringsim.cli.CommandResult;
 import io.ringsim.fixtures.Golden;
 import java.util.stream.Stream;
 import org.assertj.core.data.Offset;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +34,7 @@ class PastedInputsTest {
         return text(CommandResult.piped(paste, "import", "status", input(ELEVEN), "--with", "-"));
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             ring | 01-byteordered-1.2 | 0 | implies ByteOrderedPartitioner
@@ -41,8 +43,7 @@ class PastedInputsTest {
             ring | 05-two-dc-one-down-1.0 | 0 | 16.7% & LOCAL_QUORUM in DC1 survives & LOCAL_QUORUM in DC2 works, but
             ring | 07-joining-prompt-5.0 | 0 | 1 joining
             ring | 09-elided-dots | 2 | rows were omitted
-            ring | 11-status-r-fqdn-joining-4.0 | 0 | 109 TiB, RF 3, balanced. 1 warning. & all 11 shares match & 11% more data
-            ring | 11-status-r-fqdn-joining-4.0 | 0 | 54 of 55 two-node failures break it for 0.6% to 10.5% & TiB from 11 peers
+            ring | 11-status-r-fqdn-joining-4.0 | 0 | 109 TiB, RF 3, balanced. 1 warning. & all 11 shares match & 11% more data & 54 of 55 two-node failures break it for 0.6% to 10.5% & TiB from 11 peers
             ring | 14-scylla-decommission-900g-1.3 | 0 | Cassandra 2.1 & RF 3 (a guess & to 5 peers
             ring | 15-scylla-joining-unknown-load | 0 | 3 nodes up, 1 joining
             ring | 17-ci-log-prefix-wrapped | 0 | nodes up
@@ -109,7 +110,7 @@ class PastedInputsTest {
     void warnsOfAReplicationOrAMissingRowThatContradictsOwns() {
         assertThat(text(CommandResult.with(
                         "ring",
-                        input(ELEVEN),
+                        input(ONE_DOWN),
                         "--replication",
                         "{'class': 'SimpleStrategy', 'replication_factor': '2'}")))
                 .contains("contradicts Owns, which shows RF 3");

@@ -8,6 +8,7 @@ import io.ringsim.cli.CommandResult;
 import io.ringsim.file.ScenarioLock;
 import io.ringsim.file.ScenarioReader;
 import io.ringsim.file.ScenarioSchema;
+import io.ringsim.file.ScenarioWriter;
 import io.ringsim.host.HostSettings.Tuning;
 import io.ringsim.host.Profile;
 import io.ringsim.host.Setting;
@@ -16,6 +17,7 @@ import io.ringsim.host.config.HostConfig;
 import io.ringsim.input.MalformedText;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
+import io.ringsim.run.ScenarioRunner;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.generate.ScenarioRing;
 import io.ringsim.setup.RingSettings;
@@ -24,7 +26,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -102,11 +106,24 @@ class SettingSourcesTest {
 
     @ParameterizedTest
     @MethodSource(ALL)
-    void aPlanSetsIt(Setting<?> setting) throws IOException {
-        var ring = file("ring.yaml", SCENARIO);
+    void aPlanSetsIt(Setting<?> setting) {
+        var planned = new ArrayList<Scenario>();
+        ScenarioRunner withoutSimulation = (scenario, seed, listener) -> {
+            planned.add(scenario);
+            throw new CancellationException();
+        };
 
-        assertReachesTheNodes(
-                setting, writtenBy("plan", "decommission", "--ring", ring, "--node", "n3", "--set", override(setting)));
+        CommandResult.with(
+                withoutSimulation,
+                SCENARIO,
+                "plan",
+                "decommission",
+                "--ring=-",
+                "--node=n3",
+                "--set",
+                override(setting));
+
+        assertReachesTheNodes(setting, read(ScenarioWriter.write(planned.get(0))));
     }
 
     @ParameterizedTest
@@ -129,6 +146,7 @@ class SettingSourcesTest {
         assertThat(setting.text(config.settings().tuning())).isEqualTo(sample(setting));
     }
 
+    @Tag("full")
     @Test
     void noTwoEntriesShareAValue() {
         var changed = DEFAULTS;

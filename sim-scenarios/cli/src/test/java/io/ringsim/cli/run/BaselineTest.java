@@ -60,6 +60,7 @@ class BaselineTest {
         return ran;
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"--seed=1", "--seeds=1..2"})
     void aSlowerOperationRegressesAndAHarmlessEditDoesNot(String seeds) throws IOException {
@@ -111,6 +112,7 @@ class BaselineTest {
                 .doesNotContain("restart.duration changed");
     }
 
+    @Tag("full")
     @Test
     void slowerRequestsRegressIfThereAreEnoughOfThem() throws IOException {
         String file = write(SCENARIO);
@@ -142,6 +144,7 @@ class BaselineTest {
     }
 
     /** With this seed, the second repair ends while the disks are checked after the first. */
+    @Tag("full")
     @Test
     void anOperationThatEndsDuringACheckIsNotProlonged() {
         var ran = run(0, RECIPES + "/scale-in.yaml", "base", "--set=workload.rate=3/s", "--metric=*", "-Fndjson");

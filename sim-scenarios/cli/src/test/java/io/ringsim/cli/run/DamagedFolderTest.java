@@ -26,6 +26,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,6 +56,7 @@ class DamagedFolderTest {
         assertThat(ran.exitCode() == 2 && ran.err().isBlank()).as(what).isFalse();
     }
 
+    @Tag("full")
     @Test
     void reportsOfRuns() throws IOException {
         String scenario = Golden.resource("scenarios/runs/small.yaml").toString();

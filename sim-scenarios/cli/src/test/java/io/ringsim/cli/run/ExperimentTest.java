@@ -31,6 +31,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -237,6 +238,7 @@ class ExperimentTest {
                 .contains("Background traffic: 900,000 requests per second");
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -341,6 +343,7 @@ class ExperimentTest {
         assertThat(runs).hasValue(0);
     }
 
+    @Tag("full")
     @Test
     void thePageLinksToTheKeptSeedsAndTheFailures() throws IOException {
         run(DELAYS, "--seeds=1..15", "--keep=2");
@@ -349,9 +352,10 @@ class ExperimentTest {
         assertThat(folder.resolve("grow/experiment.html"))
                 .content()
                 .doesNotContain("unlucky </script>")
-                .containsSubsequence("seed 13: failed", "<h2>Results", "<h2>Plots", "<h2>Runs");
+                .containsPattern("(?s)seed 13: failed.*?<h2>Results.*?<h2>Plots.*?<h2>Runs");
     }
 
+    @Tag("full")
     @Test
     void thePagePlotsEveryKeyAndTheSeedsInABrowser() throws Exception {
         assumeTrue(Browser.find().isPresent(), "Chromium is not on the PATH");

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,10 +48,12 @@ class ExplainCommandTest {
     @Test
     void theRunPrintsTheCommandAndItsReportOpensWithTheHistory() throws IOException {
         assertThat(printed).contains("./ringsim explain " + run());
+        // AssertJ's containsSubsequence takes quadratic time.
         assertThat(Files.readString(run().resolve("report.html")))
-                .containsSubsequence("History of key k", "Fails as expected", "<svg", "tombstone", "id=\"player\"");
+                .containsPattern("(?s)History of key k.*?Fails as expected.*?<svg.*?tombstone.*?id=\"player\"");
     }
 
+    @Tag("full")
     @Test
     void aReportHasTheMessageOfAViolationOnce(@TempDir Path other) throws IOException {
         Path file = Files.writeString(other.resolve("returns.yaml"), SCENARIO.replaceAll("expect:.*", ""));

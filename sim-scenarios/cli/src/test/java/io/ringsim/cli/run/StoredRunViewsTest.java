@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -89,6 +90,7 @@ class StoredRunViewsTest {
                 .containsPattern("n3 .* token 1000 \\(configured\\)");
     }
 
+    @Tag("full")
     @Test
     void statusFollowsABootstrap() {
         for (var profile : List.of("4.1", "ringsim")) {

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,6 +54,7 @@ class SuiteRunTest {
         return folder.resolve("out").resolve(name);
     }
 
+    @Tag("full")
     @Test
     void fourFailuresAmongFiveScenariosFitFortyLinesAndOneJunitFile() throws IOException {
         write(FAILS, "a/basic", "b/basic", "c", "d");
@@ -74,6 +76,7 @@ class SuiteRunTest {
         assertThat(out("summary.md")).content().contains("5 scenarios");
     }
 
+    @Tag("full")
     @Test
     void aPassingSweepLeavesNoFailedRunOfItsScenario() throws IOException {
         write(FAILS, "a");
@@ -117,6 +120,7 @@ class SuiteRunTest {
         run(2, "", "--baseline=" + out(""));
     }
 
+    @Tag("full")
     @Test
     void onlyAChangeForTheWorseBeyondItsToleranceIsARegression() throws IOException {
         String baseline = "--baseline=" + out("");

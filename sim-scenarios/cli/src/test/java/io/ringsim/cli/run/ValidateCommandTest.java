@@ -7,6 +7,7 @@ import io.ringsim.fixtures.Golden;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -73,6 +74,7 @@ class ValidateCommandTest {
         assertThat(CommandResult.with("validate").exitCode()).isEqualTo(2);
     }
 
+    @Tag("full")
     @Test
     void suitesAreListedShownAndCopied(@TempDir Path folder) throws IOException {
         Path copy = folder.resolve("mine.yaml");

@@ -6,6 +6,7 @@ import io.ringsim.cli.Commands;
 import io.ringsim.runtime.TestTier;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,6 +41,7 @@ class HelpTextTest {
         return TestTier.choose(List.of(60), List.of(60, 80, 100, 120, 200));
     }
 
+    @Tag("full")
     @ParameterizedTest
     @MethodSource("widths")
     void linesFitTheTerminalAndNoWordIsBroken(int columns) {
@@ -54,6 +56,7 @@ class HelpTextTest {
         }
     }
 
+    @Tag("full")
     @ParameterizedTest
     @MethodSource("widths")
     void aParagraphWrapsOnlyWhereItsLineIsFull(int columns) {

@@ -12,9 +12,11 @@ import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import scala.jdk.javaapi.FutureConverters;
 
+@Tag("full")
 class ArteryAssociationsTest {
     private final ExtendedActorSystem system = (ExtendedActorSystem)
             ActorSystem.create("ring", ConfigFactory.parseString("""

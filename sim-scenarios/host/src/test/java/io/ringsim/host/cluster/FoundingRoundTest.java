@@ -16,6 +16,7 @@ import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the founding of a ring without Akka. */
@@ -94,6 +95,7 @@ class FoundingRoundTest {
         }
     }
 
+    @Tag("full")
     @Test
     void crashesAndLateGreetingsNeitherFoundTwoRingsNorPreventOne() throws IOException {
         for (int seed = 0; seed < 300; seed++) {

@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -270,6 +271,7 @@ class HostConfigTest {
         assertThat(read(host.formatted(" = s3cret")).toString()).doesNotContain("s3cret");
     }
 
+    @Tag("full")
     @Test
     void authenticationWithoutMutualTlsBetweenHostsIsWarnedOf() throws IOException {
         var users = Files.writeString(folder.resolve("users"), "alice=tea\n");
@@ -286,6 +288,7 @@ class HostConfigTest {
                         Files.writeString(folder.resolve("secret"), text).toString());
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"listen-address = \"10.0.0.1\"", "bind-address = \"0.0.0.0\"", "bind-address = \"::\""})
     void beyondLoopbackAHostNeedsTlsOrAnOptOut(String address) throws IOException {

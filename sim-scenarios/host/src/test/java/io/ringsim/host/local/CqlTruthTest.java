@@ -11,9 +11,11 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares responses with the exact responses of Cassandra 5.0.5. {@code left-out.txt} lists the known differences. */
+@Tag("full")
 class CqlTruthTest {
     @Test
     void answersAsCassandraDoes() throws Exception {

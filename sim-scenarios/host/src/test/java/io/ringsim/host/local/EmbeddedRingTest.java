@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +44,7 @@ class EmbeddedRingTest {
         }
     }
 
+    @Tag("full")
     @Test
     void allNodesAreUpWhenStartReturns() throws Exception {
         for (int round = 0; round < 10; round++) {
@@ -52,6 +54,7 @@ class EmbeddedRingTest {
         }
     }
 
+    @Tag("full")
     @Test
     void everyFaultIsVisibleWhenItsCallReturns() throws Exception {
         try (var ring = EmbeddedRing.ofNodes(3)) {
@@ -84,6 +87,7 @@ class EmbeddedRingTest {
         }
     }
 
+    @Tag("full")
     @Test
     void aBootstrapThatFailsLeavesTheRingAsItWas() throws Exception {
         try (var ring = EmbeddedRing.ofNodes(2)) {
@@ -98,6 +102,7 @@ class EmbeddedRingTest {
         }
     }
 
+    @Tag("full")
     @Test
     void aRingInADirectoryFindsItsDataAgain(@TempDir Path directory) throws Exception {
         var layout = RingLayout.ofNodes(2);
@@ -120,6 +125,7 @@ class EmbeddedRingTest {
         }
     }
 
+    @Tag("full")
     @Test
     void aNodeStartsAgainAtOnceOnItsPort() throws Exception {
         try (var ring = EmbeddedRing.ofNodes(1)) {
@@ -133,6 +139,7 @@ class EmbeddedRingTest {
         }
     }
 
+    @Tag("full")
     @Test
     void aReadSkipsOnlyTheSSTablesThatCannotChangeItsRow() throws Exception {
         try (var ring = EmbeddedRing.ofNodes(1)) {

@@ -14,9 +14,11 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Versions 3 to 5 of the native protocol, compressed and not, for clients that log in. */
+@Tag("full")
 class ProtocolsTest {
     static CqlSession open(EmbeddedRing ring, String user, String password, String version, String compression) {
         var config = DriverConfigLoader.programmaticBuilder()

@@ -8,9 +8,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An unmodified driver of another language. Skipped where Python has no module {@code cassandra} (Debian: python3-cassandra). */
+@Tag("full")
 class PythonDriverTest {
     private static final List<String> PYTHONS = List.of("/usr/bin/python3", "python3");
 

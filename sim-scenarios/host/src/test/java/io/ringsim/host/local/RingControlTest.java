@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +56,7 @@ class RingControlTest {
         return session.execute(query).map(row -> row.getObject(0)).all();
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aDriverFindsAllNodesWhichKeepTheirAddresses(boolean isAddressPerNode) throws Exception {
@@ -89,6 +91,7 @@ class RingControlTest {
         }
     }
 
+    @Tag("full")
     @Test
     void aNodeHasTheSchemaThatItMissedWhenItIsBack() throws Exception {
         try (var ring = start(RingLayout.ofNodes(3), Optional.empty())) {
@@ -118,6 +121,7 @@ class RingControlTest {
         }
     }
 
+    @Tag("full")
     @Test
     void recoveryEndsAFailedDecommission() throws Exception {
         try (var ring = start(RingLayout.ofNodes(3), Optional.empty())) {
@@ -135,6 +139,7 @@ class RingControlTest {
         }
     }
 
+    @Tag("full")
     @Test
     void aDirectoryKeepsItsMembersAndItsClock(@TempDir Path directory) throws Exception {
         Instant advanced;

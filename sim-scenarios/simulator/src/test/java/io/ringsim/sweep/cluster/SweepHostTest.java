@@ -86,6 +86,7 @@ class SweepHostTest {
                 () -> false);
     }
 
+    @Tag("full")
     @Test
     void anotherWorkerRunsTheSeedsOfALostOneAndTheResultIsThatOfOneMachine() throws Exception {
         var hasSeed = new CompletableFuture<Long>();
