@@ -44,7 +44,7 @@
     <!-- The number of test JVMs. A simulation runs on one thread, so two keep two cores busy. Each spends seconds on class
          loading and JIT compilation, so a module that is built beside others sets this to 1. -->
     <ringsim.forks>2</ringsim.forks>
-    <!-- Further options for test JVMs, which the scripts in .ci set. -->
+    <!-- Further options for test JVMs, which the profile huge-pages sets. -->
     <ringsim.machine.jvm/>
     <!-- Set by the profiles jdk-24 and coverage. -->
     <ringsim.jdk.jvm/>
@@ -55,16 +55,20 @@
 
     <!-- A module sets this to "package" if other modules use its test fixtures. -->
     <ringsim.test-jar.phase>none</ringsim.test-jar.phase>
-    <!-- The phase of the sources and Javadoc jars, which the profiles full and release build. -->
+    <!-- The phase of the sources and Javadoc jars, which the profiles nightly and release build. -->
     <ringsim.api.phase>none</ringsim.api.phase>
     <!-- True in the command and the benchmarks. All other modules are libraries. -->
     <ringsim.is-application>false</ringsim.is-application>
     <ringsim.test.phase>test</ringsim.test.phase>
     <ringsim.jar-test.phase>package</ringsim.jar-test.phase>
+    <ringsim.totals.phase>verify</ringsim.totals.phase>
+    <!-- Only the launcher and the full tier need the jar of the benchmarks. -->
+    <ringsim.bench-jar.phase>none</ringsim.bench-jar.phase>
     <!-- The default tier: no real processes, no tests with the tag "full" or "nightly", and few seeds. -->
     <ringsim.processes.phase>none</ringsim.processes.phase>
     <ringsim.excluded.tag>full | nightly</ringsim.excluded.tag>
     <ringsim.all-seeds>false</ringsim.all-seeds>
+    <ringsim.skips-pekko-tests>true</ringsim.skips-pekko-tests>
     <!-- The default tier also omits bytecode verification and the optimizing compiler, which dominate a short test run. -->
     <ringsim.tier.jvm>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:TieredStopAtLevel=1</ringsim.tier.jvm>
 
@@ -558,6 +562,11 @@
           <version>3.2.0</version>
         </plugin>
         <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>exec-maven-plugin</artifactId>
+          <version>3.5.1</version>
+        </plugin>
+        <plugin>
           <artifactId>maven-assembly-plugin</artifactId>
           <version>3.8.0</version>
         </plugin>
@@ -818,13 +827,14 @@
 
   <profiles>
     <profile>
-      <!-- Adds the static checks, Javadoc, the tests with the tag "full", real processes, the examples and the release archives. -->
+      <!-- Adds the static checks, the tests with the tag "full", real processes, the examples and the release archives. -->
       <id>full</id>
       <properties>
         <ringsim.excluded.tag>nightly</ringsim.excluded.tag>
+        <ringsim.bench-jar.phase>package</ringsim.bench-jar.phase>
         <ringsim.tier.jvm/>
+        <ringsim.skips-pekko-tests>false</ringsim.skips-pekko-tests>
         <ringsim.processes.phase>integration-test</ringsim.processes.phase>
-        <ringsim.api.phase>package</ringsim.api.phase>
       </properties>
       <build>
         <plugins>
@@ -984,13 +994,15 @@
       </build>
     </profile>
     <profile>
-      <!-- All seeds, and the tests of both tags. -Pfull,nightly runs everything, because a later profile overrides an earlier one. -->
+      <!-- Javadoc, all seeds, and the tests of both tags. -Pfull,nightly runs everything, because a later profile overrides an earlier one. -->
       <id>nightly</id>
       <properties>
         <ringsim.all-seeds>true</ringsim.all-seeds>
+        <ringsim.api.phase>package</ringsim.api.phase>
         <!-- No test has this tag. A tag expression cannot be empty. -->
         <ringsim.excluded.tag>nothing</ringsim.excluded.tag>
         <ringsim.tier.jvm/>
+        <ringsim.skips-pekko-tests>false</ringsim.skips-pekko-tests>
       </properties>
     </profile>
     <profile>
@@ -1004,6 +1016,8 @@
       <properties>
         <ringsim.test.phase>none</ringsim.test.phase>
         <ringsim.jar-test.phase>none</ringsim.jar-test.phase>
+        <ringsim.totals.phase>none</ringsim.totals.phase>
+        <ringsim.bench-jar.phase>package</ringsim.bench-jar.phase>
         <maven.source.skip>true</maven.source.skip>
         <maven.javadoc.skip>true</maven.javadoc.skip>
       </properties>
@@ -1061,6 +1075,7 @@
       <properties>
         <ringsim.excluded.tag>nothing</ringsim.excluded.tag>
         <ringsim.tier.jvm/>
+        <ringsim.skips-pekko-tests>false</ringsim.skips-pekko-tests>
         <ringsim.processes.phase>integration-test</ringsim.processes.phase>
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
       </properties>
@@ -1101,6 +1116,19 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- Huge pages save page faults and TLB misses, which are expensive in a virtual machine. Where Linux denies them, the
+           JVM's warning would disturb Surefire. -->
+      <id>huge-pages</id>
+      <activation>
+        <file>
+          <exists>/sys/kernel/mm/transparent_hugepage/enabled</exists>
+        </file>
+      </activation>
+      <properties>
+        <ringsim.machine.jvm>-XX:+UseTransparentHugePages -XX:-PrintWarnings -Xlog:pagesize=off</ringsim.machine.jvm>
+      </properties>
     </profile>
     <profile>
       <!-- Otherwise every test JVM warns about Akka's use of sun.misc.Unsafe, and about the native code of LZ4. -->

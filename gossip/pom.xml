@@ -72,6 +72,7 @@
             </goals>
             <configuration>
               <groups>agent</groups>
+              <reportNameSuffix>agent</reportNameSuffix>
               <argLine>${ringsim.test.jvm} "-javaagent:${ringsim.agent}"</argLine>
             </configuration>
           </execution>

@@ -23,6 +23,7 @@
     <!-- The Akka modules have passed these checks. -->
     <jacoco.skip>true</jacoco.skip>
     <spotless.check.skip>true</spotless.check.skip>
+    <maven.test.skip>${ringsim.skips-pekko-tests}</maven.test.skip>
   </properties>
 
   <build>

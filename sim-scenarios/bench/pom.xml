@@ -69,7 +69,7 @@
         <executions>
           <execution>
             <id>ringsim-bench.jar</id>
-            <phase>package</phase>
+            <phase>${ringsim.bench-jar.phase}</phase>
             <goals>
               <goal>shade</goal>
             </goals>

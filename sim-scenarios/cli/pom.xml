@@ -118,10 +118,6 @@
     <plugins>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- One more than elsewhere, because some tests wait in real time. -->
-          <forkCount>3</forkCount>
-        </configuration>
         <executions>
           <execution>
             <id>default-test</id>
@@ -138,6 +134,7 @@
             </goals>
             <configuration>
               <groups>agent | seeds</groups>
+              <reportNameSuffix>agent</reportNameSuffix>
               <forkCount>2</forkCount>
               <argLine>${ringsim.test.jvm} "-javaagent:${ringsim.agent}"</argLine>
             </configuration>
@@ -151,6 +148,7 @@
             </goals>
             <configuration>
               <groups>processes</groups>
+              <reportNameSuffix>processes</reportNameSuffix>
               <systemPropertyVariables>
                 <!-- The jar exists by now, and the launcher's class archive halves the start of each command of a guide. -->
                 <ringsim.launcher>${ringsim.root}/ringsim</ringsim.launcher>

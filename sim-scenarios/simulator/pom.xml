@@ -131,6 +131,7 @@
             </goals>
             <configuration>
               <groups>agent | seeds</groups>
+              <reportNameSuffix>agent</reportNameSuffix>
               <argLine>${ringsim.seeds.jvm} "-javaagent:${ringsim.agent}"</argLine>
             </configuration>
           </execution>

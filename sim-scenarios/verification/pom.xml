@@ -23,6 +23,8 @@
     <!-- Only the nightly tier builds the ten projects of class-paths, and repeats embedding on Akka 2.8.5 and Pekko. -->
     <ringsim.excluded.example>class-paths</ringsim.excluded.example>
     <ringsim.repeats.phase>none</ringsim.repeats.phase>
+    <!-- The full tier tests three examples, and only compiles the others. -->
+    <ringsim.other-examples.goal>test-compile</ringsim.other-examples.goal>
   </properties>
 
   <dependencies>
@@ -84,6 +86,31 @@
         </configuration>
       </plugin>
       <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- A class can run in two executions of Surefire. Their reportNameSuffix keeps both reports for this count. -->
+            <id>test-totals</id>
+            <phase>${ringsim.totals.phase}</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <skip>${maven.test.skip}</skip>
+              <mainClass>io.ringsim.verification.TestTotals</mainClass>
+              <classpathScope>test</classpathScope>
+              <!-- Keeps the thread group of the shutdown hook. -->
+              <cleanupDaemonThreads>false</cleanupDaemonThreads>
+              <arguments>
+                <argument>${ringsim.root}</argument>
+                <argument>${maven.build.timestamp}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- Only the examples need these, which have the same class names as their Akka counterparts. -->
@@ -109,6 +136,7 @@
             </goals>
             <configuration>
               <groups>packaged</groups>
+              <reportNameSuffix>packaged</reportNameSuffix>
               <systemPropertyVariables>
                 <ringsim.launcher>${ringsim.root}/ringsim</ringsim.launcher>
               </systemPropertyVariables>
@@ -154,9 +182,6 @@
             <configuration>
               <scope>test</scope>
               <projectsDirectory>${ringsim.root}/examples</projectsDirectory>
-              <pomExcludes>
-                <pomExclude>${ringsim.excluded.example}/pom.xml</pomExclude>
-              </pomExcludes>
               <cloneProjectsTo>${project.build.directory}/examples</cloneProjectsTo>
               <localRepositoryPath>${project.build.directory}/repository</localRepositoryPath>
               <settingsFile>src/test/resources/examples-settings.xml</settingsFile>
@@ -181,6 +206,33 @@
                   <goal>install</goal>
                   <goal>run</goal>
                 </goals>
+                <configuration>
+                  <pomIncludes>
+                    <pomInclude>application-tests/pom.xml</pomInclude>
+                    <pomInclude>embedding/pom.xml</pomInclude>
+                    <pomInclude>scala-tests/pom.xml</pomInclude>
+                  </pomIncludes>
+                </configuration>
+              </execution>
+              <execution>
+                <id>other-examples</id>
+                <phase>integration-test</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <cloneProjectsTo>${project.build.directory}/other-examples</cloneProjectsTo>
+                  <reportsDirectory>${project.build.directory}/other-examples-reports</reportsDirectory>
+                  <pomExcludes>
+                    <pomExclude>application-tests/pom.xml</pomExclude>
+                    <pomExclude>embedding/pom.xml</pomExclude>
+                    <pomExclude>scala-tests/pom.xml</pomExclude>
+                    <pomExclude>${ringsim.excluded.example}/pom.xml</pomExclude>
+                  </pomExcludes>
+                  <goals>
+                    <goal>${ringsim.other-examples.goal}</goal>
+                  </goals>
+                </configuration>
               </execution>
               <execution>
                 <id>embedding-on-akka-2.8</id>
@@ -223,6 +275,7 @@
       <properties>
         <ringsim.excluded.example>nothing</ringsim.excluded.example>
         <ringsim.repeats.phase>integration-test</ringsim.repeats.phase>
+        <ringsim.other-examples.goal>test</ringsim.other-examples.goal>
       </properties>
     </profile>
     <profile>

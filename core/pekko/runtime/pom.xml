@@ -16,7 +16,7 @@
     <ringsim.module>io.ringsim.runtime</ringsim.module>
     <ringsim.original>${project.basedir}/../../runtime/src</ringsim.original>
     <ringsim.agent>${project.basedir}/../agent/target/ringsim-agent-pekko.jar</ringsim.agent>
-    <!-- The default and full tiers check the translation with three classes: actors, a cluster, and persistence. -->
+    <!-- The full tier checks the translation with three classes: actors, a cluster, and persistence. -->
     <ringsim.pekko.tests>RacesTest, ClusterTest, SimulatedJournalTest</ringsim.pekko.tests>
     <ringsim.forks>1</ringsim.forks>
   </properties>
@@ -140,6 +140,7 @@
             </goals>
             <configuration>
               <groups>agent</groups>
+              <reportNameSuffix>agent</reportNameSuffix>
               <argLine>${ringsim.test.jvm} "-javaagent:${ringsim.agent}"</argLine>
             </configuration>
           </execution>
