@@ -82,7 +82,7 @@ class CommandsTest {
     }
 
     @Test
-    void anInternalErrorIsReportedWithItsStackTrace() {
+    void anInternalErrorIsReportedWithItsStackTrace(@TempDir Path folder) {
         CommandResult ran = CommandResult.with(
                 (scenario, seed, listener) -> {
                     throw new IllegalStateException("a screw is loose");
@@ -91,7 +91,7 @@ class CommandsTest {
                 "run",
                 "bootstrap",
                 "--out",
-                System.getProperty("java.io.tmpdir") + "/ringsim-bug-test");
+                folder.toString());
 
         assertThat(ran.exitCode()).isEqualTo(70);
         assertThat(ran.err())
