@@ -26,7 +26,7 @@ public final class ExpectedDisconnects extends TurboFilter {
 
     private static final Pattern PEER_NOT_RUNNING =
             Pattern.compile(OUTBOUND + "(Connection refused|Connection reset( by peer)?|Broken pipe)"
-                    + "|Outbound \\w+ stream to .* failed\\. Restarting it\\. \\S+HandshakeTimeoutException: .*"
+                    + "|Outbound \\w+ stream to .* failed(\\. Restarting it| after shutdown)\\. \\S+HandshakeTimeoutException: .*"
                     + "|Quarantine of .* ignored because unknown UID\\. .*Connection refused"
                     + "|Association to .* Reason: SystemMessageDelivery stopped with .*");
 

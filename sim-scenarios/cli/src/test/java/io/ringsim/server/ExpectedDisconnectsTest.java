@@ -37,6 +37,7 @@ class ExpectedDisconnectsTest {
                         + "StreamTcpException: Tcp command [Connect(10.0.0.2)] failed because of java.net.ConnectException: Connection refused",
                 OUTBOUND + "StreamTcpException: The connection closed with error: Connection reset",
                 RESTART + "akka.remote.artery.OutboundHandshake$HandshakeTimeoutException: Handshake did not complete",
+                "Outbound control stream to [akka://ringsim@10.0.0.2:25520] failed after shutdown. akka.remote.artery.OutboundHandshake$HandshakeTimeoutException: Handshake did not complete",
                 "Quarantine of [akka://ringsim@10.0.0.2:25520] ignored because unknown UID. Reason: Outbound control stream restarted. akka.stream.StreamTcpException: Tcp command [Connect(10.0.0.2)] failed because of java.net.ConnectException: Connection refused"
             })
     void aHostThatIsNotRunningIsLoggedBelowWarn(String warning) {
