@@ -38,6 +38,9 @@ public final class Rules {
     static final List<String> WITH_FIXED_HASH = List.of(
             "akka/stream/TerminationSignal$Listener",
             "akka/stream/impl/fusing/GraphInterpreterShell",
+            "akka/stream/stage/GraphStageLogic$SubSinkInlet",
+            "akka/stream/stage/GraphStageLogic$SubSourceOutlet",
+            "akka/remote/artery/Association",
             "akka/protobufv3/internal/Descriptors$Descriptor");
 
     /** Calls that use the real network or start a process, which simulated actors and tasks must not do. */
@@ -256,8 +259,9 @@ public final class Rules {
 
     /**
      * Returns whether Akka iterates over a hash set of this class's instances when it shuts down: the streams of a shared
-     * kill switch, the substreams of an actor, and the tasks of a shutdown phase. Their identity hash codes would decide
-     * the order. With equal hash codes, the order of insertion does.
+     * kill switch, the substreams of an actor or a stage, the associations that Artery flushes, and the tasks of a
+     * shutdown phase. In a Scala set of more than four elements, their identity hash codes would decide the order. With
+     * equal hash codes, the order of insertion does.
      *
      * <p>The hash code of a Protobuf message includes that of its descriptor. Akka Cluster writes its members in the order
      * of such hash codes and compresses them, so the size of a gossip message would differ between JVMs.
