@@ -122,7 +122,12 @@ public final class HangDetector {
         var before = progress.get(operation);
         long bytes = operation.progress().bytes();
         long total = operation.progress().total();
-        if (before != null && before.equals(new Progress(operation.step(), bytes, total, before.since()))) {
+        boolean isPlannedDowntime = operation.isRestart()
+                && !ring.node(operation.node()).isRunning()
+                && !ring.node(operation.node()).startsAgain();
+        if (before != null
+                && !isPlannedDowntime
+                && before.equals(new Progress(operation.step(), bytes, total, before.since()))) {
             return before.since();
         }
         progress.put(operation, new Progress(operation.step(), bytes, total, ring.now()));
