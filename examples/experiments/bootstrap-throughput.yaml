@@ -11,16 +11,13 @@ keyspaces:
     replication: { class: NetworkTopologyStrategy, dc1: 3 }
     tables:
       orders: { data_per_node: 500GiB, reads: 20k/s, writes: 5k/s, row: 1KiB }
-      probe: { rows: 500, row: 1KiB } # the workload's requests measure the latency
 model:
   token_allocator: random
   cpu: { per_rewritten_mib: 500us } # leaves out the receiver's CPU, which by default limits each sender to 40MiB/s
   disk: { read: 250MiB/s, write: 250MiB/s, iops: 16k } # a cloud volume
   network: { latency: "lognormal(p50=150us, p99=500us)" }
-workload: { rate: 2/s }
 timeline:
   - { name: join, at: 10m, do: bootstrap, node: n13 }
-  - { after: join, wait: 10m, do: wait }
 vary:
   model.stream_throughput_outbound: [25MiB/s, 50MiB/s, 100MiB/s, 200MiB/s]
   ring.datacenters.dc1.num_tokens: [16, 64, 256]

@@ -26,7 +26,7 @@ public final class ResourceQueue {
     private static final int SLICES_QUEUED = 4;
 
     /** The wait after which a request is shed, as Cassandra drops expired messages: its longest request timeout. */
-    private static final long WAIT_MAX = TimeUnit.SECONDS.toNanos(10);
+    static final long WAIT_MAX = TimeUnit.SECONDS.toNanos(10);
 
     /** The share that bulk work keeps when requests saturate the resource. */
     private static final double BULK_SHARE_MIN = 0.05;
@@ -34,6 +34,9 @@ public final class ResourceQueue {
     private static final long SMOOTHING_MIN = TimeUnit.MILLISECONDS.toNanos(250);
     /** The delay with which paced transfers follow the load of requests. */
     private static final long FOLLOW_DELAY = TimeUnit.SECONDS.toNanos(1);
+
+    /** A shorter queue is random, and not a backlog. */
+    private static final long BACKLOG_MIN = TimeUnit.MILLISECONDS.toNanos(50);
 
     private static final int ARRIVALS_MAX = 4_000;
     private static final double NEGLIGIBLE = 1e-4;
@@ -60,6 +63,7 @@ public final class ResourceQueue {
     private double backgroundRate;
 
     private double backgroundRequests;
+    private double backgroundResidual;
     private double backgroundBulk;
 
     /** The recent utilization by explicit requests and by explicit bulk work, as moving averages. */
@@ -180,7 +184,9 @@ public final class ResourceQueue {
         shared = together;
         backgroundRate = 0;
         backgroundRequests = shared.own().perSecond() * shared.own().meanNanos() / SECOND / freeAt.length;
+        backgroundResidual = shared.own().residualNanos() / freeAt.length;
         for (var arrivals : requests) {
+            backgroundResidual += arrivals.residualNanos() / freeAt.length;
             backgroundRate += arrivals.perSecond() / SECOND;
             backgroundRequests += arrivals.perSecond() * arrivals.meanNanos() / SECOND / freeAt.length;
         }
@@ -210,6 +216,37 @@ public final class ResourceQueue {
     public long demandNanos(long now) {
         countDemand(now);
         return (long) (demand + capacity.pacedNanos(now));
+    }
+
+    /** Returns the distribution of the wait of a request that arrives now. A call changes no completion time. */
+    public QueueDelay delay(long now) {
+        return delay(
+                now,
+                recentBulkAt(now) + capacity.load() + backgroundBulk * slowdownAt(now),
+                (double) slice,
+                SLICES_QUEUED);
+    }
+
+    /**
+     * Returns the distribution of the wait for a resource whose bulk work is queued elsewhere.
+     *
+     * @param bulk the utilization by bulk work
+     * @param slices the number of its slices that a request can have to wait for
+     */
+    public QueueDelay delay(long now, double bulk, double sliceNanos, int slices) {
+        double factor = slowdownAt(now);
+        double requests = (backgroundRequests + decay(recentRequests, now - averagedAt)) * factor;
+        double residual = backgroundResidual * factor * factor;
+        long backlog = Math.min(
+                Long.MAX_VALUE / Long.SIZE,
+                afterBackground(Arrays.stream(freeAt).min().orElseThrow(), now) - now);
+        return new QueueDelay(
+                backlog < BACKLOG_MIN ? 0 : backlog,
+                requests,
+                factor,
+                QueueDelay.Tail.of(freeAt.length, requests, residual),
+                QueueDelay.Tail.of(freeAt.length, requests + bulk, residual + bulk * sliceNanos * factor / 2),
+                slices * sliceNanos * factor / Math.max(BULK_SHARE_MIN, 1 - requests));
     }
 
     /** Makes work take {@code factor} times as long until the given time. */
@@ -280,11 +317,15 @@ public final class ResourceQueue {
         if (elapsed <= 0) {
             return;
         }
-        long inBulk = Math.max(0, Math.min(now, bulkUntil) - averagedAt);
         countDemand(now);
-        recentBulk = decay(currentBulk + decay(recentBulk - currentBulk, inBulk), elapsed - inBulk);
+        recentBulk = recentBulkAt(now);
         recentRequests = decay(recentRequests, elapsed);
         averagedAt = now;
+    }
+
+    private double recentBulkAt(long now) {
+        long inBulk = Math.max(0, Math.min(now, bulkUntil) - averagedAt);
+        return decay(currentBulk + decay(recentBulk - currentBulk, inBulk), now - averagedAt - inBulk);
     }
 
     private double decay(double level, long elapsed) {
@@ -322,12 +363,17 @@ public final class ResourceQueue {
         if (until <= drawnUntil) {
             return;
         }
-        long work = (long) ((until - drawnUntil) * backgroundRequests * slowdownAt(until));
-        for (int i = 0; work > 0 && i < freeAt.length; i++) {
-            long begin = Math.max(freeAt[i], Math.max(drawnUntil, stalledUntil));
-            freeAt[i] = Math.max(begin, Math.min(begin + work, until + WAIT_MAX));
+        for (int i = 0; backgroundRequests > 0 && i < freeAt.length; i++) {
+            freeAt[i] = afterBackground(freeAt[i], until);
         }
         drawnUntil = until;
+    }
+
+    /** Returns when a server is free, given the mean of the background requests up to a time. */
+    private long afterBackground(long serverFreeAt, long until) {
+        long work = (long) ((until - drawnUntil) * backgroundRequests * slowdownAt(until));
+        long begin = Math.max(serverFreeAt, Math.max(drawnUntil, stalledUntil));
+        return Math.max(begin, Math.min(begin + work, until + WAIT_MAX));
     }
 
     private void drawBackground(long now) {

@@ -7,7 +7,6 @@ import io.ringsim.input.Problems;
 import io.ringsim.input.Units;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.ClientStep;
-import io.ringsim.scenario.Limits;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.generate.ScenarioGenerator;
@@ -58,7 +57,7 @@ record PlaygroundScript(Scenario scenario) {
         steps.add(new Step(new Step.At(time), new ClientStep.Wait()));
         var limits = scenario.limits();
         return scenario.withTimeline(steps)
-                .withLimits(new Limits(
+                .withLimits(limits.with(
                         limits.virtual().plusMinutes(time.toMinutes() + 1),
                         Math.max(limits.events(), limits.events() + events)));
     }

@@ -185,8 +185,9 @@ class CommandsTest {
         var file = folder.resolve("my first ring.yaml").toString();
         CommandResult.with("init", file);
 
-        assertThat(CommandResult.with("run", file, "--out", folder.toString()).out())
-                .startsWith("my-first-ring, seed 42: passed")
+        assertThat(CommandResult.with("run", file, "-v", "--out", folder.toString())
+                        .out())
+                .startsWith("my-first-ring: passed")
                 .containsPattern("\\b([\\d,]+) of \\1 requests succeeded")
                 .containsPattern("during bootstrap n5 +\\d{2,} ");
     }

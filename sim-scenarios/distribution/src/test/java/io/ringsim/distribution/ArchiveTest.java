@@ -63,7 +63,7 @@ class ArchiveTest {
 
     @Test
     void runsAScenario() throws Exception {
-        assertThat(run("./ringsim run bootstrap")).contains("bootstrap, seed 42: passed");
+        assertThat(run("./ringsim run bootstrap")).contains("bootstrap: passed");
         assertThat(home.resolve("out/bootstrap/42/report.html")).isNotEmptyFile();
     }
 
@@ -141,13 +141,13 @@ class ArchiveTest {
         assertThat(run("""
             mkdir -p ../../plain/lib && ln ringsim ../../plain && ln lib/ringsim.jar ../../plain/lib && cd ../../plain
             export XDG_CACHE_HOME="$PWD/../cache" RINGSIM_JAVA_OPTS=-Xlog:class+load
-            ./ringsim run bootstrap | grep -e 'seed 42: passed' -e 'cli.Commands source'
+            ./ringsim run bootstrap | grep -e 'bootstrap: passed' -e 'cli.Commands source'
             ls ../cache/ringsim | grep -c 'jsa$' || :
             until ls ../cache/ringsim | grep 'jsa$'; do sleep 1; done
             ./ringsim version | grep 'cli.Commands source'
             RINGSIM_CDS=off ./ringsim version | grep 'cli.Commands source'
             """))
-                .containsSubsequence("source: file:", "passed\n0\n", "source: shared objects file", "source: file:");
+                .containsSubsequence("source: file:", "passed (profile ringsim, seed 42)\n0\n", "source: shared objects file", "source: file:");
     }
 
     @Test

@@ -6,11 +6,13 @@ import io.ringsim.data.Amounts;
 import io.ringsim.experiment.MetricChange.Verdict;
 import io.ringsim.metric.Metric;
 import io.ringsim.metric.MetricSelection;
+import io.ringsim.metric.MetricTable;
 import io.ringsim.metric.SampleMean;
 import io.ringsim.report.DataTable;
 import io.ringsim.report.Markup.Element;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -26,9 +28,13 @@ public final class ResultTable {
     /** The factor by which two means must differ to be worth a column. */
     private static final double NOTABLE = 1.02;
 
+    /** From this percentage, disks are shown in percent, and the scenarios of a suite with the fullest first. */
+    private static final double NOTABLE_FULLNESS = 10;
+
+    private final String diskColumn;
     final SuiteResult suite;
     final List<ScenarioResult> rows;
-    private final Optional<Baseline> baseline;
+    final Optional<Baseline> baseline;
 
     /** The dotted paths of the varied keys. */
     final List<String> keys;
@@ -44,27 +50,48 @@ public final class ResultTable {
         this.suite = suite;
         this.baseline = baseline;
         this.selection = selection;
-        rows = suite.scenarios();
+        boolean hasFullDisk = suite.scenarios().stream().anyMatch(row -> fullness(row) >= NOTABLE_FULLNESS);
+        rows = suite.isSuite() && hasFullDisk
+                ? suite.scenarios().stream()
+                        .sorted(Comparator.comparingDouble(row -> -fullness(row)))
+                        .toList()
+                : suite.scenarios();
+        diskColumn = MetricTable.PEAK_DISK + (hasFullDisk ? "_percent" : "_bytes");
         keys = suite.keys();
         metrics = suite.metrics();
         shown = selection.patterns().isEmpty() ? mainMetrics() : selection.orAll(metrics);
     }
 
+    private static double fullness(ScenarioResult row) {
+        return row.metrics().getOrDefault(MetricTable.PEAK_DISK + "_percent", 0.0);
+    }
+
+    /** Returns the {@link Boundary} of each search. */
+    public List<String> boundaries() {
+        return Boundary.of(this);
+    }
+
+    /** Returns the heading of a metric, which is its name if the user has selected the metrics by name. */
+    String title(Metric metric) {
+        var title = metric.name().equals(MetricTable.PEAK_DISK) ? "fullest disk" : MetricTable.titleOf(metric.name());
+        if (!selection.patterns().isEmpty() || title.contains(".")) {
+            return metric.name();
+        }
+        return title.matches("p\\d.*") ? title : Character.toUpperCase(title.charAt(0)) + title.substring(1);
+    }
+
     /** Returns the few metrics that fit a table and are informative. */
     private List<Metric> mainMetrics() {
         if (suite.isSuite()) {
-            return named("operations.duration", "streamed", "clients.p99", "clients.error_rate");
+            return named("operations.duration", diskColumn, "streamed", "clients.p99", "clients.error_rate");
         }
         var main = new ArrayList<>(durations());
+        rows.forEach(row -> row.bounds().forEach(bound -> main.addAll(named(bound.column()))));
+        main.addAll(named(diskColumn));
         main.addAll(clients());
-        var unlessZero = named("streamed", "under_replicated", "clients.stale_reads", "*.drain_time", "*_backlog.peak");
+        var unlessZero = named("streamed", "under_replicated", "clients.stale_reads", "*.drain_time");
         unlessZero.stream().filter(metric -> Collections.max(means(metric)) > 0).forEach(main::add);
-        named("disk_used.peak_percent").stream()
-                .filter(metric -> Collections.max(means(metric)) >= 1)
-                .forEach(main::add);
-        named("disk_used.peak_bytes", "balance", "clients.throughput").stream()
-                .filter(this::differs)
-                .forEach(main::add);
+        named("balance", "clients.throughput").stream().filter(this::differs).forEach(main::add);
         if (isPlain()) {
             baseline.ifPresent(earlier -> main.addAll(earlier.notablyChanged(rows.get(0))));
         }
@@ -89,7 +116,14 @@ public final class ResultTable {
         var steps = named("clients.during.*.p99");
         boolean areShared = steps.stream().allMatch(step -> means(step).size() == rows.size());
         if (areShared && !steps.isEmpty() && steps.size() <= MAX_OF_A_KIND) {
-            return named("clients.during.*.p99", "clients.during.*.error_rate");
+            var during = new ArrayList<>(steps);
+            named("clients.during.*.error_rate").stream()
+                    .filter(metric -> Collections.max(means(metric)) > 0)
+                    .forEach(during::add);
+            named("clients.error_rate").stream()
+                    .filter(any -> during.size() == steps.size())
+                    .forEach(during::add);
+            return during;
         }
         String levels = "clients.level.*.error_rate";
         return named("clients.p99", named(levels).size() == MAX_OF_A_KIND ? levels : "clients.error_rate");
@@ -144,18 +178,20 @@ public final class ResultTable {
     DataTable<ScenarioResult> withMetrics(DataTable<ScenarioResult> labels) {
         var table = labels;
         for (var metric : shown) {
-            table = table.number(metric.name(), row -> row.format(metric));
+            table = table.number(title(metric), row -> row.format(metric));
             if (baseline.isPresent()) {
                 table = table.text("Change", row -> brief(change(row, metric)))
                         .html((row, text) -> cell(change(row, metric), text));
             }
         }
-        return table;
+        boolean hasLimits = selection.patterns().isEmpty()
+                && rows.stream().anyMatch(row -> row.limitedBy().isPresent());
+        return hasLimits ? table.text("Limited by", row -> row.limitedBy().orElse("-")) : table;
     }
 
     DataTable<Metric> rowPerMetric() {
         var row = rows.get(0);
-        var table = DataTable.of(shown).text("Metric", Metric::name);
+        var table = DataTable.of(shown).text("Metric", this::title);
         if (baseline.isPresent()) {
             return table.number("Baseline", metric -> change(row, metric).firstText())
                     .number("Result", row::format)
@@ -197,6 +233,9 @@ public final class ResultTable {
     /** Returns the sentences that explain the notation of the table, and what it leaves out. */
     public List<String> legend() {
         var legend = new ArrayList<String>();
+        if (isPlain() && selection.patterns().isEmpty()) {
+            rows.get(0).limitedBy().ifPresent(limit -> legend.add("Limited by: " + limit + "."));
+        }
         if (rows.stream().anyMatch(row -> row.finished() > 1)) {
             legend.add(
                     "Values are means +/- their 95% confidence intervals; n counts the runs with a value, if some have none.");

@@ -48,7 +48,13 @@ public final class ResultsPage {
             Map<Integer, PlottedMean> means,
             List<PlottedRun> runs) {}
 
-    record PlottedMean(double mean, Optional<Double> ci95, String text, Map<Long, Float> values) {}
+    record PlottedMean(
+            double mean,
+            Optional<Double> ci95,
+            String text,
+            Map<Long, Float> values,
+            Optional<Double> baseline,
+            List<Double> bounds) {}
 
     /** The seed is a string, because JavaScript would round a large number. */
     record PlottedRun(String seed, Status outcome, Optional<String> link) {}
@@ -107,7 +113,9 @@ public final class ResultsPage {
                     element("p", style).text(table.isPlain() ? outcomes(first) : suite.totals()));
         }
         return header.add(element("ul")
-                .add(suite.notes().stream().map(element("li")::text).toList()));
+                .add(Stream.concat(table.boundaries().stream(), suite.notes().stream())
+                        .map(element("li")::text)
+                        .toList()));
     }
 
     private Element article(SuiteResult.Finding finding) {
@@ -165,7 +173,8 @@ public final class ResultsPage {
                         .text(text));
         for (var metric : table.shown) {
             var values = row.values(metric);
-            runs = runs.number(metric.name(), seed -> values.containsKey(seed) ? metric.format(values.get(seed)) : "-");
+            runs = runs.number(
+                    table.title(metric), seed -> values.containsKey(seed) ? metric.format(values.get(seed)) : "-");
         }
         details = details.add(HtmlTable.of(Amounts.count(seeds.size(), "run"), runs));
         return table.isPlain() || !passed(row) ? details.with("open", "open") : details;
@@ -194,7 +203,15 @@ public final class ResultsPage {
             }
             var mean = sample.summary();
             String text = mean.format(sample.metric(), row.finished()).replace("+/-", "±");
-            means.put(metrics.indexOf(sample.metric()), new PlottedMean(mean.mean(), mean.ci95(), text, values));
+            var baseline = table.baseline.flatMap(
+                    earlier -> earlier.change(row, sample.metric()).first());
+            var bounds = row.bounds().stream()
+                    .filter(bound -> bound.column().equals(sample.metric().column()))
+                    .flatMap(bound -> bound.values().stream())
+                    .toList();
+            means.put(
+                    metrics.indexOf(sample.metric()),
+                    new PlottedMean(mean.mean(), mean.ci95(), text, values, baseline, bounds));
         }
         var runs = row.storedSeeds().stream()
                 .map(seed -> new PlottedRun(Long.toString(seed), row.outcomeOf(seed), report(row, seed)))

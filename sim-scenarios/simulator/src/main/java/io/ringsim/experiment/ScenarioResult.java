@@ -1,16 +1,21 @@
 package io.ringsim.experiment;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.ringsim.explain.Offender;
 import io.ringsim.file.ScenarioWriter;
 import io.ringsim.history.EarlyEnd;
 import io.ringsim.history.RunResult;
 import io.ringsim.input.Source;
+import io.ringsim.metric.Bound;
 import io.ringsim.metric.Metric;
 import io.ringsim.metric.SampleMean;
+import io.ringsim.report.Answer;
 import io.ringsim.report.RunJson;
 import io.ringsim.report.StoredRun;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.sweep.FailureGroup;
+import io.ringsim.verdict.ViolationKind;
 import io.ringsim.verdict.Warning;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,6 +45,7 @@ import java.util.stream.Stream;
  * @param settings the value of each dotted key of the scenario, including defaults
  * @param storedSeeds the seeds whose values are in the samples: all that have ended, or the first of a large sweep
  * @param operations the duration of each single operation; the description names it
+ * @param limitedBy the main limit of the operations in the first run
  */
 public record ScenarioResult(
         String name,
@@ -61,7 +67,9 @@ public record ScenarioResult(
         Map<String, String> settings,
         List<Long> storedSeeds,
         List<MetricSample> samples,
-        List<MetricSample> operations) {
+        List<MetricSample> operations,
+        Optional<String> limitedBy,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Bound> bounds) {
     /** The number of runs of one command whose values are stored. It bounds the heap and the size of the files. */
     private static final int STORED_RUNS = 2_000;
 
@@ -77,9 +85,15 @@ public record ScenarioResult(
         PASSED
     }
 
-    /** The seeds that ended in the same way without passing, with the {@link RunResult#summary}, the reason and the replay command of the first. */
+    /** The seeds that ended in the same way without passing, with the {@link RunResult#summary}, the reason and the replay command of the first. {@code missedBound} is the missed bound on a metric and its value; empty for other failures. */
     public record Failure(
-            Status outcome, String summary, String reason, List<Long> seeds, String replay, Optional<String> explain) {
+            Status outcome,
+            String summary,
+            String reason,
+            List<Long> seeds,
+            String replay,
+            Optional<String> explain,
+            Optional<String> missedBound) {
         /** Returns the commands that repeat and explain the first seed. */
         public List<String> commands() {
             return Stream.concat(Stream.of(replay), explain.stream()).toList();
@@ -118,6 +132,7 @@ public record ScenarioResult(
                 ChangedSetting.valuesOf(ScenarioWriter.toTree(folder.scenario()).located(folder.file()));
         var seeds = folder.seeds();
         settings.put("seed", seeds.first() + (seeds.count() > 1 ? ".." + seeds.last() : ""));
+        var first = result.runs().findFirst();
         var reports = new TreeMap<Long, String>();
         result.runs().filter(folder::holds).forEach(run -> {
             var report = folder.run(run.seed()).resolve("report.html");
@@ -142,7 +157,9 @@ public record ScenarioResult(
                 settings,
                 List.copyOf(values.keySet()),
                 samples,
-                MetricSample.ofCommon(operations));
+                MetricSample.ofCommon(operations),
+                first.flatMap(ScenarioResult::limitOf),
+                first.map(RunResult::bounds).orElse(List.of()));
     }
 
     /** Summarizes a run folder, whose report is relative to that folder. Results with the same name are compared. */
@@ -173,7 +190,13 @@ public record ScenarioResult(
                 ChangedSetting.valuesOf(Source.read(stored.lock())),
                 List.of(run.seed()),
                 samples,
-                MetricSample.ofCommon(Collections.singletonMap(run.seed(), singleOperations(run))));
+                MetricSample.ofCommon(Collections.singletonMap(run.seed(), singleOperations(run))),
+                limitOf(run),
+                run.bounds());
+    }
+
+    private static Optional<String> limitOf(RunResult run) {
+        return Answer.slowest(run).map(operation -> operation.limits().get(0).brief());
     }
 
     private static Status worst(List<Failure> failures, long notRun) {
@@ -216,7 +239,16 @@ public record ScenarioResult(
                 ? Status.ERROR
                 : Status.valueOf(run.outcome().name());
         var explain = Offender.hasExplanation(run) ? folder.map(StoredRun::explain) : Optional.<String>empty();
-        return new Failure(status, run.summary(), run.reason(), group.seeds(), replay, explain);
+        boolean isOfExpectation = run.failure()
+                        .filter(found -> found.kind() == ViolationKind.EXPECTATION_NOT_MET)
+                        .isPresent()
+                && run.dataLoss().isEmpty();
+        var missed = run.expectations().stream()
+                .filter(one -> isOfExpectation && one.failsRun())
+                .findFirst()
+                .flatMap(run::boundOf)
+                .map(bound -> bound.title() + ": " + run.failure().orElseThrow().message());
+        return new Failure(status, run.summary(), run.reason(), group.seeds(), replay, explain, missed);
     }
 
     List<Long> failedSeeds() {

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** Writes the results of a command for CI: one JUnit report, one Markdown summary, one index page, and the JSON. */
@@ -48,7 +49,7 @@ public final class SuiteFiles {
         try { // FolderFiles.write would fail if concurrent commands shared the directory
             Files.writeString(out.resolve(SuiteResult.FILE), Json.pretty(table.suite));
             Files.writeString(out.resolve(JUNIT), files.junit(variants));
-            Files.writeString(out.resolve(SUMMARY), files.summary());
+            Files.writeString(out.resolve(SUMMARY), files.summary(table));
             Files.writeString(out.resolve(PAGE), ResultsPage.html(table, ""));
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
@@ -91,8 +92,9 @@ public final class SuiteFiles {
                 .add(tag.equals("system-out") ? result : result.with("message", text));
     }
 
-    private String summary() {
+    private String summary(ResultTable table) {
         var text = new StringBuilder("## " + suite.totals() + "\n\n");
+        table.boundaries().forEach(boundary -> text.append(escaped(boundary) + "\n\n"));
         suite.notes().forEach(note -> text.append(escaped(note) + "\n\n"));
         for (var finding : suite.findings()) {
             // The reader of a job summary has the scenario file, but not the lock file.
@@ -102,10 +104,16 @@ public final class SuiteFiles {
                     .orElse("");
             text.append("### " + escaped(finding.heading()) + "\n\n" + (finding.text() + replay).indent(4) + "\n");
         }
-        text.append("| Outcome | Scenario | Runs | Wall time |\n|---|---|---|--:|\n");
-        suite.worstFirst()
-                .forEach(one -> text.append("| " + RunJson.word(suite.status(one)) + " | " + escaped(one.name()) + " | "
-                        + one.outcomes() + " | " + Amounts.duration(one.wallTime()) + " |\n"));
+        text.append("| Outcome | Scenario | Runs | ");
+        table.shown.forEach(metric -> text.append(escaped(table.title(metric)) + " | "));
+        text.append("Limited by | Wall time |\n|---|---|---|" + "--:|".repeat(table.shown.size()) + "---|--:|\n");
+        for (var row :
+                table.rows.stream().sorted(Comparator.comparing(suite::status)).toList()) {
+            text.append("| " + RunJson.word(suite.status(row)) + " | " + escaped(row.name()) + " | " + row.outcomes()
+                    + " | ");
+            table.shown.forEach(metric -> text.append(row.format(metric) + " | "));
+            text.append(escaped(row.limitedBy().orElse("-")) + " | " + Amounts.duration(row.wallTime()) + " |\n");
+        }
         return text.toString();
     }
 

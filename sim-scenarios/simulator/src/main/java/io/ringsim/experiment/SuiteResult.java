@@ -125,13 +125,16 @@ public record SuiteResult(
         // Many warnings of one kind must not hide the other kinds.
         var kinds = EnumSet.noneOf(WarningKind.class);
         var worstOfEachKind = warnings.stream().filter(warning -> kinds.add(warning.kind()));
-        Stream.concat(worstOfEachKind, warnings.stream())
+        // The variants of an experiment mostly repeat each other's warnings.
+        var others = warnings.stream().filter(any -> isSuite() || warnings.size() <= NAMES_SHOWN);
+        var shown = Stream.concat(worstOfEachKind, others)
                 .distinct()
                 .limit(NAMES_SHOWN)
                 .sorted(Warning.BY_RANK)
-                .forEach(warning -> notes.add("Warning: " + warning));
+                .toList();
+        shown.forEach(warning -> notes.add("Warning: " + warning));
         if (warnings.size() > NAMES_SHOWN) {
-            notes.add(FILE + " has " + Amounts.count(warnings.size() - NAMES_SHOWN, "more warning"));
+            notes.add(FILE + " has " + Amounts.count(warnings.size() - shown.size(), "more warning"));
         }
         if (scenarios.size() > 1) {
             note(notes, "Not run or not finished:", names(one -> one.notRun() > 0));
@@ -197,6 +200,15 @@ public record SuiteResult(
     /** Returns whether all runs have ended and passed, and no scenario has regressed. */
     public boolean passed() {
         return !interrupted && scenarios.stream().allMatch(one -> status(one) == Status.PASSED);
+    }
+
+    /** Returns whether each file has a variant that has passed with all its seeds. */
+    public boolean hasPassInEachFile() {
+        var passing = scenarios.stream()
+                .filter(one -> one.outcome() == Status.PASSED)
+                .map(ScenarioResult::file)
+                .toList();
+        return scenarios.stream().allMatch(one -> passing.contains(one.file()));
     }
 
     /** Returns the dotted paths of the varied keys. */

@@ -17,7 +17,7 @@ public final class Tolerances {
 
     /** Compared besides the operations. The run and its steps are not, because the timeline dictates their times. */
     private static final List<String> DEFAULT_METRICS =
-            List.of("streamed", "clients.p50", "clients.p99", "clients.error_rate");
+            List.of("streamed", "disk_used.peak", "clients.p50", "clients.p99", "clients.error_rate");
 
     private record Rule(MetricSelection metrics, double percent) {}
 

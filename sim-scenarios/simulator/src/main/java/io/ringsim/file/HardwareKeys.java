@@ -140,6 +140,9 @@ final class HardwareKeys {
                                 map.read(name, HardwareKeys::capacity).ifPresent(bytes -> capacities.put(id, bytes)));
             }
         }));
+        if (capacity.orElse(Disk.UNKNOWN) != Disk.UNKNOWN || !capacities.isEmpty()) {
+            symbols.addDiskCapacity();
+        }
         return Optional.of(new Disk(base.read(), base.write(), capacity.orElse(base.capacity()), capacities));
     }
 

@@ -64,7 +64,8 @@ public final class ScenarioReader {
             KeyType.mapping(Form.of(
                     Limits::new,
                     FormKey.inherited("virtual", TIME_LIMIT, Limits.DEFAULTS, Limits::virtual),
-                    FormKey.inherited("events", EVENT_LIMIT, Limits.DEFAULTS, Limits::events))),
+                    FormKey.inherited("events", EVENT_LIMIT, Limits.DEFAULTS, Limits::events),
+                    FormKey.inherited("after", KeyType.TIME, Limits.DEFAULTS, Limits::after))),
             Limits.DEFAULTS);
 
     /** The top-level keys that are read after the ring. */

@@ -543,7 +543,7 @@ final class TimelineReader {
             // The name of a metric can include a later step.
             symbols.checkLater(() -> step.read("when", any -> {
                 ScenarioMetrics.require(comparison.get().subject(), symbols);
-                return comparison.get().query(symbols.metrics());
+                return ScenarioMetrics.requireCapacity(comparison.get().query(symbols.metrics()), symbols);
             }));
             return Optional.of(comparison.get());
         }

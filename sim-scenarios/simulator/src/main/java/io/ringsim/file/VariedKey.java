@@ -3,6 +3,7 @@ package io.ringsim.file;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.input.SourceSpan;
+import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -46,14 +47,25 @@ record VariedKey(String path, SourceSpan place, List<Yaml> values) {
                             : "vary a setting, such as model.ring_delay");
             return Optional.empty();
         }
-        if (!(list instanceof Yaml.Sequence sequence) || sequence.items().isEmpty()) {
+        List<Yaml> items =
+                list instanceof Yaml.Sequence sequence ? sequence.items() : isRange(list) ? List.of(list) : List.of();
+        if (items.isEmpty()) {
             problems.error(
                     place,
                     path + " has no list of values",
                     "use a dotted key and its values: vary: { model.ring_delay: [10s, 30s] } or --vary model.ring_delay=10s,30s");
             return Optional.empty();
         }
-        var values = rejoined(sequence.items());
+        var values = new ArrayList<Yaml>();
+        for (Yaml item : rejoined(items)) {
+            if (isRange(item)) {
+                Keys.read(item, path, ValueRange::expand, problems)
+                        .orElse(List.of())
+                        .forEach(text -> values.add(new Yaml.Scalar(item.place(), text, false, false, false)));
+            } else {
+                values.add(item);
+            }
+        }
         var seen = new HashSet<String>();
         for (Yaml value : values) {
             if (!seen.add(value.inline())) {
@@ -61,7 +73,11 @@ record VariedKey(String path, SourceSpan place, List<Yaml> values) {
                         value.place(), path + " has the value " + value.inline() + " twice", "remove one of them");
             }
         }
-        return Optional.of(new VariedKey(path, place, values));
+        return Optional.of(new VariedKey(path, place, values)).filter(any -> !values.isEmpty());
+    }
+
+    private static boolean isRange(Yaml value) {
+        return value instanceof Yaml.Scalar scalar && ValueRange.matches(scalar.text());
     }
 
     /** Rejoins values such as {@code f(a=1, b=2)}, which YAML splits at the comma. */

@@ -50,6 +50,7 @@ public record Limit(Kind kind, NodeId node, long bytesPerSecond, Duration time) 
         REPLACE_DELAY("replace delay and ring delay", "lower", "model.replace_delay and model.ring_delay"),
         FIXED_DELAY("fixed wait of the protocol", "", ""),
         DOWNTIME("drain, downtime and start-up of %s", "lower", "the key down: of the step"),
+        STALL("waiting for %s", "", ""),
         COORDINATION("waiting for other nodes or the disk", "", "");
 
         private final String text;
@@ -79,6 +80,13 @@ public record Limit(Kind kind, NodeId node, long bytesPerSecond, Duration time) 
     public String cause() {
         return kind.text.replace("%s", node.value())
                 + (bytesPerSecond == 0 ? "" : " at " + Amounts.bytes(bytesPerSecond) + "/s");
+    }
+
+    /** Returns the cause without its node and its details, for a table: {@code stream throttle}. */
+    public String brief() {
+        return kind.text
+                .replaceAll(" (of|to) %s|, (each )?rewriting.*|;.*| and .*", "")
+                .replace("%s", node.value());
     }
 
     /** Returns the cause, and its remedy if it has one: {@code stream throttle of n2 at 24 MiB/s (raise ...)}. */

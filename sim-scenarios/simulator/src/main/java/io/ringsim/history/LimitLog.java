@@ -46,6 +46,7 @@ public final class LimitLog implements RingObserver, NetworkObserver {
 
     private final RingInspector ring;
     private final LoadLog load;
+    private final FaultHistory faults;
 
     /** The latest flow of each receiving end. */
     private final Map<SessionKey, StreamFlow> flows = new LinkedHashMap<>();
@@ -59,7 +60,8 @@ public final class LimitLog implements RingObserver, NetworkObserver {
     /** The index of each flow's last entry in {@link #creditWaits}. */
     private final Map<Pacer.Flow, Integer> lastWaits = new HashMap<>();
 
-    LimitLog(RingInspector ring, LoadLog load) {
+    LimitLog(RingInspector ring, LoadLog load, FaultHistory faults) {
+        this.faults = faults;
         this.ring = ring;
         this.load = load;
     }
@@ -73,7 +75,8 @@ public final class LimitLog implements RingObserver, NetworkObserver {
         if (streamed.event() instanceof RangeStreamer.Prepared prepared) {
             // A repair can stream from one peer several times, and the pauses belong to no flow.
             var key = new SessionKey(prepared.plan(), node, prepared.peer());
-            flows.computeIfPresent(key, (any, flow) -> flow.hasEnded() ? null : flow);
+            flows.computeIfPresent(
+                    key, (any, flow) -> flow.hasEnded() ? register(prepared.plan(), flow.successor()) : flow);
             flow(prepared.plan(), node, prepared.peer()).onSessionPrepared();
         } else if (streamed.event() instanceof RangeStreamer.Progress progress) {
             if (progress.direction() == RangeStreamer.Direction.RECEIVED) {
@@ -83,6 +86,7 @@ public final class LimitLog implements RingObserver, NetworkObserver {
             var result = ended.result();
             var flow = flow(ended.plan(), node, result.peer());
             flow.onSessionEnded(result.bytesReceived());
+            flow(ended.plan(), result.peer(), node).onSenderEnded(result.bytesSent());
             var period = new Period(flow.period().from(), now);
             sessions.add(new Measurements.Session(
                     node,
@@ -122,19 +126,24 @@ public final class LimitLog implements RingObserver, NetworkObserver {
     }
 
     private StreamFlow flow(String plan, NodeId receiver, NodeId sender) {
-        return flows.computeIfAbsent(new SessionKey(plan, receiver, sender), any -> {
-            var flow = new StreamFlow(ring, load, ring.node(sender), ring.node(receiver));
-            flowsByPlan.computeIfAbsent(plan, none -> new ArrayList<>()).add(flow);
-            flowsByNode.computeIfAbsent(sender, none -> new ArrayList<>()).add(flow);
-            flowsByNode.computeIfAbsent(receiver, none -> new ArrayList<>()).add(flow);
-            return flow;
-        });
+        return flows.computeIfAbsent(
+                new SessionKey(plan, receiver, sender),
+                any -> register(plan, new StreamFlow(ring, load, ring.node(sender), ring.node(receiver))));
     }
 
-    /** Returns the sessions as each of their ends reports them: those that have ended, and then the open ones. */
+    private StreamFlow register(String plan, StreamFlow flow) {
+        flowsByPlan.computeIfAbsent(plan, none -> new ArrayList<>()).add(flow);
+        flow.nodes()
+                .forEach(node -> flowsByNode
+                        .computeIfAbsent(node.id(), none -> new ArrayList<>())
+                        .add(flow));
+        return flow;
+    }
+
+    /** Returns the sessions as each of their ends reports them: those that have ended, and then the bytes of the others. */
     public List<Measurements.Session> sessions() {
         var all = new ArrayList<>(sessions);
-        flows.values().forEach(flow -> flow.addOpenSessions(all));
+        flows.values().forEach(flow -> flow.addUnreported(all));
         return all;
     }
 
@@ -166,10 +175,13 @@ public final class LimitLog implements RingObserver, NetworkObserver {
                     own, Comparator.comparing(flow -> flow.period().length()));
             var rivals = new LinkedHashSet<>(own);
             longest.nodes().forEach(node -> rivals.addAll(flowsByNode.getOrDefault(node.id(), List.of())));
-            var found = longest.limits(rivals);
+            var stall = longest.stall(rivals, faults.all());
+            stall.ifPresent(limits::add);
+            var stalled = stall.map(Limit::time).orElse(Duration.ZERO);
+            var found = longest.limits(rivals, stalled);
             // Even a short stream shows what would limit more data.
             if (found.get(0).kind() != Kind.SESSION_OVERHEAD || streaming.toNanos() > SHARE_MIN * duration.toNanos()) {
-                found.forEach(limit -> limits.add(limit.lasting(streaming)));
+                found.forEach(limit -> limits.add(limit.lasting(streaming.minus(stalled))));
             }
         }
         // In Cassandra, the setting is missing before 4.0, and adds no threads since then.

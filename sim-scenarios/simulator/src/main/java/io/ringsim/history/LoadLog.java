@@ -11,23 +11,35 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
-/** Samples the utilization of each node's CPU, disk and network interface, and its backlogs. */
+/**
+ * Measures the utilization of each node's CPU, disk and network interface, as means over at least 1 s. A node is read when its
+ * load is about to change, and a second later. Peaks and times in overload therefore do not depend on the length of the run,
+ * and an idle node costs almost nothing. Not thread-safe.
+ */
 @SuppressWarnings("EnumOrdinal")
 public final class LoadLog {
-    private static final long FIRST_PERIOD = TimeUnit.SECONDS.toNanos(1);
 
-    /** The sampling period doubles after this many samples, since a chart of a long run needs no finer resolution. */
-    private static final int SAMPLES_PER_PERIOD = 128;
+    private static final NodeResource[] RESOURCES = NodeResource.values();
 
-    /** A sample reads every node, so the period of a ring with more than 500 nodes doubles sooner. */
-    private static final int NODE_SAMPLES_PER_PERIOD = 500 * SAMPLES_PER_PERIOD;
+    /** Successive intervals whose utilizations differ by fewer percentage points are merged. */
+    private static final double EQUAL = 0.05;
+
+    /** An event is logged when a utilization is this far from the logged one, so that rounding alone logs none. */
+    private static final double SHOWN_TOLERANCE = 0.75;
+
+    /** Under declared traffic, this utilization in percent is an overload too, if it is sustained without a break. */
+    private static final double SLIGHTLY_OVERLOADED = 100.1;
 
     /** The utilization, in percent, that a stream at full speed does not reach by itself. */
     private static final double OVERLOADED = 105;
@@ -35,130 +47,217 @@ public final class LoadLog {
     /** An overload is reported if the resource was saturated for this long. */
     private static final Duration SUSTAINED = Duration.ofSeconds(10);
 
-    /** The last sample of one node. The arrays are indexed by resource. */
-    private static final class Latest {
-        private final long[] demand = new long[NodeResource.values().length];
-        private final long[] percent = new long[demand.length];
+    /** The mean utilizations of a node from some time on, in percent and indexed by resource. */
+    private static final class Interval {
+        private final NodeLoad load;
+        private final Duration from;
+        private final double[] percent = new double[RESOURCES.length];
+        private long nanos;
+
+        Interval(NodeLoad load, Duration from, long nanos) {
+            this.load = load;
+            this.from = from;
+            this.nanos = nanos;
+        }
+
+        /** Extends this interval by the next one, if their utilizations are about equal. */
+        boolean absorb(Interval next) {
+            for (int i = 0; i < percent.length; i++) {
+                if (Math.abs(percent[i] - next.percent[i]) > EQUAL) {
+                    return false;
+                }
+            }
+            nanos += next.nanos;
+            for (int i = 0; i < percent.length; i++) {
+                percent[i] += (next.percent[i] - percent[i]) * next.nanos / nanos;
+            }
+            return true;
+        }
+    }
+
+    /** The measurements of one node. The arrays are indexed by resource. */
+    private static final class NodeLoad {
+        private final NodeInspector node;
+        private final long[] demand = new long[RESOURCES.length];
+        private final long[] shown = new long[RESOURCES.length];
+        private final double[] inGauges = new double[RESOURCES.length];
+        private @Nullable Interval last;
+        private long sampledAt;
         private long compaction;
         private long hints;
+
+        NodeLoad(NodeInspector node, long now) {
+            this.node = node;
+            this.sampledAt = now;
+        }
     }
 
     private final Consumer<RunEvent> events;
     private final RingInspector ring;
     private final Clock clock;
     private final Gauges gauges;
+    private final SamplingPeriod period;
     private final Gauge backgroundRates = Gauge.ofLevel();
-    private final Gauge sstablesPerRead = Gauge.ofIntervals();
-    private final Map<NodeId, Latest> byNode = new HashMap<>();
-    private long period = FIRST_PERIOD;
-    private long periodMax = Long.MAX_VALUE;
-    private int samples;
-    private long sampledAt;
-    private double backgroundRate;
+    private final Gauge sstablesPerRead = Gauge.ofLevel();
+    private final Gauge compactionBacklog = Gauge.ofLevel();
+    private final Map<NodeId, NodeLoad> byNode = new LinkedHashMap<>();
 
-    /** The number of events at the last sample if that found all resources unused, otherwise -1. */
-    private long idleAtEvents = -1;
+    /** The nodes whose load may have changed since their last sample, and the time at which the first can be read again. */
+    private final Set<NodeLoad> changed = new LinkedHashSet<>();
+
+    private long dueAt = Long.MAX_VALUE;
+
+    /** The intervals that the gauges lack, because an earlier one of another node may still be open. */
+    private final List<Interval> pending = new ArrayList<>();
+
+    private double backgroundRate;
 
     LoadLog(Consumer<RunEvent> events, RingInspector ring, Gauges gauges) {
         this.events = events;
         this.ring = ring;
         this.gauges = gauges;
         this.clock = ring.clock();
-        this.sampledAt = clock.nanos();
+        this.period = new SamplingPeriod(ring);
+        ring.nodes().forEach(this::loadOf);
     }
 
-    /** Keeps the time between two samples at or below a limit, but not below 1 s. */
+    private NodeLoad loadOf(NodeInspector node) {
+        return byNode.computeIfAbsent(node.id(), any -> new NodeLoad(node, clock.nanos()));
+    }
+
+    /** Brings the gauges up to date at least this often, but at most every second. */
     public void limitPeriod(Duration limit) {
-        periodMax = Math.max(FIRST_PERIOD, Math.min(periodMax, limit.toNanos()));
+        period.limit(limit);
     }
 
-    /** Takes a sample if one is due. Returns whether it did, and the ring may have changed since the previous one. */
-    public boolean afterTurn() {
+    /** Called before the load of a node changes. */
+    public void beforeWork(NodeInspector node) {
+        var load = loadOf(node);
+        sample(load);
+        sampleSoon(load);
+    }
+
+    private void sampleSoon(NodeLoad load) {
+        changed.add(load);
+        dueAt = Math.min(dueAt, load.sampledAt + SamplingPeriod.SECOND);
+    }
+
+    /** Called after each turn of an actor. */
+    public void afterTurn() {
         long now = clock.nanos();
-        boolean isDue = now >= sampledAt + period;
-        double rate = ring.traffic().requestRate();
-        if (rate != backgroundRate && (isDue || rate == 0 || backgroundRate == 0)) {
-            // a start or a stop does not wait for a sample
-            backgroundRate = rate;
-            backgroundRates.add(ring.now(), rate);
-            events.accept(new RunEvent.BackgroundRate(ring.now(), rate));
+        if (period.poll(now)) {
+            sampleAll();
         }
-        if (!isDue) {
+        if (now >= dueAt) {
+            changed.removeIf(this::sample);
+            long oldest = changed.stream()
+                    .mapToLong(load -> load.sampledAt)
+                    .min()
+                    .orElse(Long.MAX_VALUE - SamplingPeriod.SECOND);
+            dueAt = oldest + SamplingPeriod.SECOND;
+        }
+    }
+
+    /** Reads all nodes, and brings the gauges up to date. Call this when the load of the whole ring changes. */
+    public void sampleAll() {
+        var sstables = new Gauge.Tally();
+        var backlogs = new Gauge.Tally();
+        for (var node : ring.nodes()) {
+            var load = loadOf(node);
+            if (!sample(load)) {
+                sampleSoon(load);
+            }
+            load.last = null;
+            sampleBacklogs(load);
+            sstables.add(node.id(), node.sstablesPerRead());
+            backlogs.add(node.id(), (double) load.compaction);
+        }
+        sstables.addTo(sstablesPerRead, ring.now());
+        backlogs.addTo(compactionBacklog, ring.now());
+        fillGauges();
+        if (ring.traffic().requestRate() != backgroundRate) {
+            backgroundRate = ring.traffic().requestRate();
+            backgroundRates.add(ring.now(), backgroundRate);
+            events.accept(new RunEvent.BackgroundRate(ring.now(), backgroundRate));
+        }
+    }
+
+    /** Ends a node's interval, and returns true, unless it would be shorter than a second. */
+    private boolean sample(NodeLoad load) {
+        long nanos = clock.nanos() - load.sampledAt;
+        if (nanos < SamplingPeriod.SECOND) {
             return false;
         }
-        // No node is read if all resources were unused at the last sample, and nothing has happened since.
-        long eventCount = ring.trace().events();
-        boolean isIdle = eventCount == idleAtEvents && backgroundRate == 0;
-        if (!isIdle) {
-            idleAtEvents = sampleAll(now - sampledAt) ? -1 : eventCount;
-        }
-        sampledAt = now;
-        if (++samples
-                >= Math.min(
-                        SAMPLES_PER_PERIOD,
-                        NODE_SAMPLES_PER_PERIOD / ring.nodes().size())) {
-            samples = 0;
-            period = Math.min(2 * period, periodMax);
-        }
-        return !isIdle;
-    }
-
-    /** Samples the interval that ends now. Returns whether any resource was used in it. */
-    private boolean sampleAll(long nanos) {
-        var tallies = new ArrayList<Gauge.Tally>();
-        for (int i = 0; i < NodeResource.values().length; i++) {
-            tallies.add(new Gauge.Tally());
-        }
-        var sstables = new Gauge.Tally();
-        boolean isUsed = false;
-        for (var node : ring.nodes()) {
-            isUsed |= sample(node, nanos, tallies);
-            sstables.add(node.id(), node.sstablesPerRead());
-        }
-        var from = ring.now().minusNanos(nanos);
-        for (var resource : NodeResource.values()) {
-            tallies.get(resource.ordinal()).addTo(gauges.of(resource), from);
-        }
-        sstables.addTo(sstablesPerRead, from);
-        return isUsed;
-    }
-
-    private boolean sample(NodeInspector node, long nanos, List<Gauge.Tally> tallies) {
-        var latest = byNode.computeIfAbsent(node.id(), any -> new Latest());
-        boolean isUsed = false;
+        load.sampledAt += nanos;
+        var interval = new Interval(load, ring.now().minusNanos(nanos), nanos);
+        var shown = load.shown;
         boolean hasChanged = false;
-        for (var resource : NodeResource.values()) {
-            int index = resource.ordinal();
-            long total = node.demandNanos(resource);
-            long demand = Math.max(0, total - latest.demand[index]); // a new disk counts from 0
-            double percent = 100.0 * demand / nanos;
-            long shown = Math.round(Math.min(100, percent));
-            tallies.get(index).add(node.id(), percent);
-            isUsed |= demand > 0;
-            hasChanged |= shown != latest.percent[index];
-            latest.demand[index] = total;
-            latest.percent[index] = shown;
+        for (int i = 0; i < RESOURCES.length; i++) {
+            long total = load.node.demandNanos(RESOURCES[i]);
+            interval.percent[i] = 100.0 * Math.max(0, total - load.demand[i]) / nanos; // a new disk counts from 0
+            load.demand[i] = total;
+            if (Math.abs(Math.min(100, interval.percent[i]) - shown[i]) > SHOWN_TOLERANCE) {
+                shown[i] = Math.round(Math.min(100, interval.percent[i]));
+                hasChanged = true;
+            }
+        }
+        if (load.last == null || !load.last.absorb(interval)) {
+            load.last = interval;
+            pending.add(interval);
         }
         if (hasChanged) {
-            var shares = latest.percent;
-            long millis = TimeUnit.NANOSECONDS.toMillis(nanos);
             events.accept(new RunEvent.Utilization(
-                    ring.now(), node.id(), millis, shares[0], shares[1], shares[2], shares[3]));
+                    ring.now(),
+                    load.node.id(),
+                    TimeUnit.NANOSECONDS.toMillis(nanos),
+                    shown[0],
+                    shown[1],
+                    shown[2],
+                    shown[3]));
+            sampleBacklogs(load);
         }
-        long compaction = node.backlog(NodeBacklog.COMPACTION_BACKLOG);
-        long hints = node.backlog(NodeBacklog.PENDING_HINTS);
-        if (compaction != latest.compaction || hints != latest.hints) {
-            latest.compaction = compaction;
-            latest.hints = hints;
-            events.accept(new RunEvent.Backlog(ring.now(), node.id(), compaction, hints));
-        }
-        return isUsed;
+        return true;
     }
 
-    /** Returns the utilization of a node's resource in the last sample, from 0 to 1. */
+    private void sampleBacklogs(NodeLoad load) {
+        long compaction = load.node.backlog(NodeBacklog.COMPACTION_BACKLOG);
+        long hints = load.node.backlog(NodeBacklog.PENDING_HINTS);
+        if (compaction != load.compaction || hints != load.hints) {
+            load.compaction = compaction;
+            load.hints = hints;
+            events.accept(new RunEvent.Backlog(ring.now(), load.node.id(), compaction, hints));
+        }
+    }
+
+    /** Adds a sample of the whole ring for each time at which the utilization of a node has changed. */
+    private void fillGauges() {
+        pending.sort(Comparator.comparing(interval -> interval.from));
+        for (int i = 0; i < RESOURCES.length; i++) {
+            var gauge = gauges.of(RESOURCES[i]);
+            var tally = tally(i);
+            for (int index = 0; index < pending.size(); index++) {
+                var interval = pending.get(index);
+                tally.replace(interval.load.node.id(), interval.load.inGauges[i], interval.percent[i]);
+                interval.load.inGauges[i] = interval.percent[i];
+                if (index + 1 == pending.size() || !pending.get(index + 1).from.equals(interval.from)) {
+                    tally = tally.isStale() ? tally(i) : tally;
+                    tally.addTo(gauge, interval.from);
+                }
+            }
+        }
+        pending.clear();
+    }
+
+    private Gauge.Tally tally(int resource) {
+        var tally = new Gauge.Tally();
+        byNode.forEach((node, load) -> tally.add(node, load.inGauges[resource]));
+        return tally;
+    }
+
+    /** Returns the utilization of a node's resource in its last interval, from 0 to 1. */
     double utilization(NodeId node, NodeResource resource) {
-        var latest = byNode.get(node);
-        return latest == null ? 0 : latest.percent[resource.ordinal()] / 100.0;
+        var load = byNode.get(node);
+        return load == null ? 0 : load.shown[resource.ordinal()] / 100.0;
     }
 
     private List<Period> whole() {
@@ -180,14 +279,19 @@ public final class LoadLog {
 
     /** Returns one entry for each kind of resource, or none if the run was too short for a sample. */
     public List<ResourceUse> resources() {
+        return resources(whole());
+    }
+
+    /** Returns the utilization in some periods. */
+    public List<ResourceUse> resources(List<Period> periods) {
         var uses = new ArrayList<ResourceUse>();
         for (var resource : NodeResource.values()) {
             var gauge = gauges.of(resource);
-            var saturated = Period.total(gauge.atLeast(Gauges.SATURATED, whole()));
-            gauge.peak(whole())
+            var saturated = Period.total(gauge.atLeast(Gauges.SATURATED, periods));
+            gauge.peak(periods)
                     .ifPresent(peak -> uses.add(new ResourceUse(
                             resource,
-                            share(gauge.mean(whole())),
+                            share(gauge.mean(periods)),
                             share(peak.highest()),
                             peak.node().orElseThrow(),
                             saturated)));
@@ -203,13 +307,18 @@ public final class LoadLog {
     public List<Overload> overloads() {
         var overloads = new ArrayList<Overload>();
         for (var use : resources()) {
-            var periods = gauges.of(use.resource()).atLeast(OVERLOADED, whole());
+            var gauge = gauges.of(use.resource());
+            var found = new ArrayList<>(
+                    gauge.atLeast(SLIGHTLY_OVERLOADED, backgroundRates.atLeast(Double.MIN_VALUE, whole())));
+            found.removeIf(one -> one.length().compareTo(SUSTAINED) < 0);
+            found.addAll(gauge.atLeast(OVERLOADED, whole()));
+            var periods = Period.union(found);
             if (!periods.isEmpty() && use.saturated().compareTo(SUSTAINED) >= 0) {
                 var last = periods.get(periods.size() - 1);
                 var loaded = backgroundRates.atLeast(Double.MIN_VALUE, periods);
                 // The traffic may stop at the end of a period, so the last rate is the one just before that.
                 var beforeEnd = loaded.stream()
-                        .map(period -> new Period(period.from(), period.until().minusNanos(1)))
+                        .map(one -> new Period(one.from(), one.until().minusNanos(1)))
                         .toList();
                 overloads.add(new Overload(
                         use.resource(),
@@ -219,7 +328,7 @@ public final class LoadLog {
                         last.until(),
                         highest(backgroundRates.peak(periods)),
                         highest(backgroundRates.end(beforeEnd)),
-                        (long) highest(gauges.of(NodeBacklog.COMPACTION_BACKLOG).peak(periods)),
+                        (long) highest(compactionBacklog.peak(periods)),
                         highest(sstablesPerRead.peak(periods))));
             }
         }

@@ -9,8 +9,8 @@ import java.time.Duration;
  * could serve.
  *
  * @param mean the mean over all nodes and the whole run
- * @param peak the highest sample of any node. A sample covers 1 s, or about a hundredth of a long run.
- * @param node the node of that sample
+ * @param peak the highest mean of any node over 1 s
+ * @param node the node of that peak
  * @param saturated the time during which any node used at least 98 % of the resource
  */
 public record ResourceUse(NodeResource resource, double mean, double peak, NodeId node, Duration saturated) {}

@@ -183,8 +183,10 @@ public final class Risks {
         }
         long free = node.capacity().orElse(Long.MAX_VALUE)
                 - node.sizedDisk().usage().data();
-        var message = node.id() + " is left with " + Amounts.bytes(free) + " free, but compaction may need "
-                + Amounts.bytes(needed);
+        boolean isMajor =
+                ring.design().tables().stream().anyMatch(table -> table.shape().compaction() == Compaction.SIZE_TIERED);
+        var message = node.id() + " is left with " + Amounts.bytes(free) + " free, but "
+                + (isMajor ? "a major compaction" : "compaction") + " may need " + Amounts.bytes(needed);
         return needed > free
                 ? Optional.of(Warning.of(COMPACTION_SPACE, message, MORE_SPACE, node.id())
                         .withSeverity((double) (needed - free)))

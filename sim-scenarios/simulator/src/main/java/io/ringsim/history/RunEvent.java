@@ -2,6 +2,7 @@ package io.ringsim.history;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.ringsim.data.Amounts;
+import io.ringsim.metric.LatencyHistogram;
 import io.ringsim.node.Mode;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.copy.CopyStyle;
@@ -324,7 +325,7 @@ public sealed interface RunEvent {
      * The requests of one workload and consistency level that ended in an interval, if there were any. To get the
      * percentiles of several events, add their {@link #latencyCounts}.
      *
-     * @param millis the length of the interval, which ends at {@code at}; five seconds, except for the last one
+     * @param millis the length of the interval, which ends at {@code at}; five seconds at first, and of any length in a long run
      * @param longestMs the latency of the slowest request, successful or not, in milliseconds
      * @param errors {@code KIND:COUNT} for each kind of error
      * @param latencies a histogram: {@code MICROS:COUNT} for each bucket that is not empty, by ascending upper bound
@@ -335,15 +336,12 @@ public sealed interface RunEvent {
             long millis,
             String workload,
             String level,
-            int succeeded,
-            int failed,
+            long succeeded,
+            long failed,
             long longestMs,
             List<String> errors,
             List<String> latencies)
             implements RunEvent {
-        /** The buckets for each doubling of the latency, so that a bucket is at most 1.6% wide. */
-        private static final int BUCKETS = 64;
-
         public RequestsCounted {
             errors = List.copyOf(errors);
             latencies = List.copyOf(latencies);
@@ -362,19 +360,13 @@ public sealed interface RunEvent {
                                 Math.max(1, interval.toMillis()),
                                 some.get(0).workload(),
                                 some.get(0).level().name(),
-                                (int) stats.succeeded(),
-                                (int) stats.failed(),
+                                stats.succeeded(),
+                                stats.failed(),
                                 stats.max().toMillis(),
                                 count(some.stream().filter(request -> !request.isSuccess()), MeasuredRequest::error),
-                                count(some.stream(), request -> bucket(request.latency())));
+                                count(some.stream(), request -> LatencyHistogram.upperBound(request.latency())));
                     })
                     .toList();
-        }
-
-        private static long bucket(Duration latency) {
-            long micros = (latency.toNanos() + 999) / 1000;
-            long width = Math.max(1, Long.highestOneBit(micros) / BUCKETS);
-            return (micros + width - 1) / width * width;
         }
 
         private static <T extends Comparable<T>> List<String> count(

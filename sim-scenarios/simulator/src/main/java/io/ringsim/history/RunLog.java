@@ -79,7 +79,7 @@ public final class RunLog implements RingObserver {
         this.sessions = new SessionLog(events, ring::now, !ring.deployment().usesDataChannels());
         this.gossip = new GossipLog(events, ring::nodes);
         this.load = new LoadLog(events, ring, gauges);
-        this.limits = new LimitLog(ring, load);
+        this.limits = new LimitLog(ring, load, faults);
         this.effects = new OperationLog(ring, listener::onOperation);
     }
 

@@ -7,8 +7,11 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.ringsim.data.Amounts;
+import io.ringsim.metric.Bound;
+import io.ringsim.metric.DeclaredRequests;
 import io.ringsim.metric.Metric;
 import io.ringsim.metric.MetricTable;
+import io.ringsim.metric.Period;
 import io.ringsim.metric.RequestGroup;
 import io.ringsim.metric.StepTimes;
 import io.ringsim.operation.Operation;
@@ -39,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -55,7 +59,9 @@ import org.immutables.value.Value;
  * @param faults the injected faults, in the order of their ends
  * @param steps the steps of the timeline that started, in that order
  * @param nodes the final state of the nodes; {@link RunListener#onStart} receives the initial state
- * @param clients the client request statistics; empty without a workload
+ * @param clients the client request statistics; empty without a workload or declared traffic
+ * @param phases the requests and the load before, during and after the change
+ * @param worstMinute empty without declared traffic
  * @param earlyEnd why the run ended before the ring had settled; empty if it did not
  * @param probes how often the nodes reached each probe, by name; only those that they reached
  * @param assertions how often each assertion was evaluated, by name; only those that were
@@ -121,6 +127,9 @@ public record RunResult(
         Optional<DiskUse> fullestDisk,
         Optional<UnderReplication> risk,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<Overload> overloads,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<PhaseRun> phases,
+        Optional<PhaseRun.WorstMinute> worstMinute,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Bound> bounds,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<Deviation> deviations,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<Warning> warnings)
         implements WithRunResult {
@@ -140,6 +149,8 @@ public record RunResult(
         metrics = Collections.unmodifiableMap(new LinkedHashMap<>(metrics));
         pluginMetrics = List.copyOf(pluginMetrics);
         overloads = List.copyOf(overloads);
+        phases = List.copyOf(phases);
+        bounds = List.copyOf(bounds);
         deviations = List.copyOf(deviations);
         warnings = List.copyOf(warnings);
     }
@@ -211,6 +222,9 @@ public record RunResult(
                 Optional.empty(),
                 List.of(),
                 List.of(),
+                Optional.empty(),
+                List.of(),
+                List.of(),
                 List.of());
     }
 
@@ -232,7 +246,7 @@ public record RunResult(
 
     /**
      * Returns the text that follows the verdict: any lost data, the {@link #headline}, and the details. It is empty if
-     * the run passed and lost nothing.
+     * the run passed without a serious warning.
      */
     public String summary() {
         var details = headline().isEmpty()
@@ -241,7 +255,7 @@ public record RunResult(
         var firstLoss = failure.filter(first -> first.kind() == ViolationKind.LOST_WRITE);
         var loss = dataLoss();
         if (loss.isEmpty() && details.isEmpty()) {
-            return uncertainPeak().map(doubt -> "but " + doubt).orElse("");
+            return seriousWarning().map(doubt -> "but " + doubt).orElse("");
         }
         if (loss.isEmpty() || (firstLoss.isPresent() && lostWrites() == 1)) {
             return details;
@@ -253,11 +267,21 @@ public record RunResult(
                 + firstLoss.map(first -> "the first: " + first.message()).orElse(details);
     }
 
-    private Optional<String> uncertainPeak() {
-        return warnings.stream()
-                .filter(warning -> warning.kind() == WarningKind.UNCERTAIN_PEAK)
-                .findFirst()
-                .map(warning -> "a disk could exceed " + warning.subject());
+    private Optional<String> seriousWarning() {
+        long failed = clients.map(requests -> requests.total().failed()).orElse(0L);
+        var kinds = new TreeMap<WarningKind, String>();
+        warnings.forEach(warning -> warning.consequence().ifPresent(text -> kinds.putIfAbsent(warning.kind(), text)));
+        if (failed > 0) {
+            kinds.put(WarningKind.FAILED_REQUESTS, Amounts.count(failed, "request") + " failed");
+        }
+        return kinds.values().stream().findFirst();
+    }
+
+    /** Returns the bounds of an expectation, if it is about a metric. */
+    public Optional<Bound> boundOf(ExpectationRun expectation) {
+        return bounds.stream()
+                .filter(bound -> bound.expectation().equals(expectation.name()))
+                .findFirst();
     }
 
     private long lostWrites() {
@@ -533,17 +557,44 @@ public record RunResult(
         }
 
         /** Computes the metrics of the requests, with phases for the given steps. */
-        public static ClientsRun of(List<MeasuredRequest> measured, List<StepRun> steps, List<RequestCounts> attempts) {
-            var total = RequestStats.of(measured, request -> true);
-            var groups = RequestGroup.of(measured, steps);
+        public static ClientsRun of(
+                List<MeasuredRequest> measured,
+                DeclaredRequests declared,
+                List<StepRun> steps,
+                List<RequestCounts> attempts) {
+            var all = declared.addedTo(measured);
+            var groups = RequestGroup.of(measured, declared, steps);
+            var summary = new StringJoiner(" Workload: ");
+            if (!declared.isEmpty()) {
+                summary.add(summarize(declared));
+            }
+            if (declared.isEmpty() || !measured.isEmpty()) {
+                var ofWorkloads =
+                        declared.isEmpty() ? groups : RequestGroup.of(measured, DeclaredRequests.NONE, List.of());
+                summary.add(summarize(RequestStats.of(measured, any -> true), ofWorkloads, measured)
+                        + staleReads(measured)
+                        + sampling(measured));
+            }
             return new ClientsRun(
-                    summarize(total, groups, measured) + staleReads(measured) + sampling(measured),
-                    total,
-                    RequestStats.of(measured, request -> request.type().isWrite()),
-                    RequestStats.of(measured, request -> request.type().isRead()),
+                    summary.toString(),
+                    RequestStats.of(all, any -> true),
+                    RequestStats.of(all, request -> request.type().isWrite()),
+                    RequestStats.of(all, request -> request.type().isRead()),
                     groups,
                     attempts,
                     measured.stream().anyMatch(request -> request.standsFor() > 0));
+        }
+
+        private static String summarize(DeclaredRequests declared) {
+            var total = declared.stats();
+            var share = " of " + Amounts.count(total.count(), "request");
+            if (total.failed() == 0) {
+                return Amounts.count(total.count()) + share + " succeeded.";
+            }
+            var time = Period.spanning(declared.periodsOf(request -> !request.isSuccess()))
+                    .orElseThrow();
+            return Amounts.count(total.failed()) + share + " failed (" + Metric.percentage(total.errorRate())
+                    + "), between " + Amounts.duration(time.from()) + " and " + Amounts.duration(time.until()) + ".";
         }
 
         private static String summarize(RequestStats total, List<RequestGroup> groups, List<MeasuredRequest> measured) {

@@ -8,6 +8,7 @@ import static io.ringsim.verdict.WarningKind.OVERLOAD;
 import static io.ringsim.verdict.WarningKind.UNMATCHED_FAULT;
 
 import io.ringsim.data.Amounts;
+import io.ringsim.metric.Metric;
 import io.ringsim.scenario.Fault;
 import io.ringsim.setup.TokenAllocation;
 import io.ringsim.verdict.Check;
@@ -34,7 +35,7 @@ public final class RunWarnings {
     public static RunResult addedTo(RunResult run) {
         var warnings = new ArrayList<>(run.warnings());
         run.lossWarning().ifPresent(warnings::add);
-        outage(run).ifPresent(warnings::add);
+        outage(run).or(() -> failedTraffic(run)).ifPresent(warnings::add);
         run.clients()
                 .map(RunResult.ClientsRun::writes)
                 .filter(writes -> writes.attempts() > 0 && writes.succeeded() == 0)
@@ -96,6 +97,17 @@ public final class RunWarnings {
                 .filter(any -> isOutage && !isReported)
                 .map(all -> Warning.of(FAILED_REQUESTS, failures(all), "")
                         .withSeverity(1 - (double) all.succeeded() / all.sent()));
+    }
+
+    private static Optional<Warning> failedTraffic(RunResult run) {
+        return run.worstMinute().filter(minute -> minute.clients().failed() > 0).map(minute -> {
+            double share = minute.clients().errorRate();
+            var message = Metric.percentage(share) + " of the requests failed in the minute from "
+                    + Amounts.duration(minute.from())
+                    + RunText.during(
+                            RunText.faults(run, minute.from(), minute.from().plusMinutes(1)));
+            return Warning.of(FAILED_REQUESTS, message, "").withSeverity(share);
+        });
     }
 
     private static String failures(RequestCounts all) {

@@ -8,16 +8,21 @@ import io.ringsim.metric.Measurements;
 import io.ringsim.metric.Period;
 import io.ringsim.process.NodeInspector;
 import io.ringsim.process.RingInspector;
+import io.ringsim.scenario.Impact;
 import io.ringsim.spi.RangeStreamer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -36,6 +41,16 @@ final class StreamFlow {
     /** Resources that were in use for at least this fraction of the time of the busiest count as equally busy. */
     private static final double TIE = 0.9;
 
+    private static final Set<Impact> STALLING = EnumSet.of(
+            Impact.PAUSED,
+            Impact.DISK,
+            Impact.PARTITION,
+            Impact.HOLD,
+            Impact.LOSS,
+            Impact.DELAY,
+            Impact.BANDWIDTH,
+            Impact.STREAM_MESSAGES);
+
     private static final List<Kind> LIMITS_OF_SECTIONS =
             List.of(Kind.THROTTLE, Kind.INTER_DC_THROTTLE, Kind.REWRITING_THREADS);
     private static final List<Kind> LIMITS_OF_ENTIRE_SSTABLES =
@@ -49,10 +64,12 @@ final class StreamFlow {
     private Duration chargedAt;
     private long uncharged;
 
-    /** The bytes of the sessions that have not ended. */
-    private long unreported;
+    /** The bytes that have arrived, and those that each end has reported for its ended sessions. */
+    private long arrived;
 
-    private final int receiverStarts;
+    private long reportedByReceiver;
+    private long reportedBySender;
+
     private boolean isEntire;
     private NodeCpu.StreamCost cost = new NodeCpu.StreamCost(1, 1);
 
@@ -75,7 +92,7 @@ final class StreamFlow {
         this.load = load;
         this.sender = sender;
         this.receiver = receiver;
-        this.receiverStarts = receiver.starts();
+
         this.started = ring.now();
         this.chargedAt = started;
     }
@@ -118,23 +135,39 @@ final class StreamFlow {
         var before = fileOffsets.put(progress.file(), progress.bytes());
         long bytes = Math.max(0, progress.bytes() - (before == null ? 0 : before));
         uncharged += bytes;
-        unreported += bytes;
+        arrived += bytes;
         if (ring.now().minus(chargedAt).compareTo(BATCH) >= 0) {
             charge();
         }
     }
 
-    /** Adds what both ends would report if the open sessions ended now. */
-    void addOpenSessions(List<Measurements.Session> reports) {
-        if (sessions > 0 && unreported > 0 && receiver.isRunning() && receiver.starts() == receiverStarts) {
-            var period = new Period(started, ring.now());
-            reports.add(new Measurements.Session(receiver.id(), isBetweenDatacenters(), period, unreported, 0, 0));
-            reports.add(new Measurements.Session(sender.id(), isBetweenDatacenters(), period, 0, unreported, 0));
+    /** Adds the bytes that have arrived, but that an end has not reported: its session is open or has failed, or it has crashed. */
+    void addUnreported(List<Measurements.Session> reports) {
+        if (arrived > reportedByReceiver) {
+            reports.add(new Measurements.Session(
+                    receiver.id(), isBetweenDatacenters(), period(), arrived - reportedByReceiver, 0, 0));
+        }
+        long unsent = Math.max(arrived, reportedByReceiver) - reportedBySender;
+        if (unsent > 0) {
+            reports.add(new Measurements.Session(sender.id(), isBetweenDatacenters(), period(), 0, unsent, 0));
         }
     }
 
+    void onSenderEnded(long bytesSent) {
+        reportedBySender += bytesSent;
+    }
+
+    /** Returns the flow of the next sessions between the same nodes, which takes over the counts of bytes. */
+    StreamFlow successor() {
+        var next = new StreamFlow(ring, load, sender, receiver);
+        next.arrived = Math.max(arrived, reportedByReceiver);
+        next.reportedByReceiver = reportedByReceiver;
+        next.reportedBySender = reportedBySender;
+        return next;
+    }
+
     void onSessionEnded(long bytesReceived) {
-        unreported -= bytesReceived;
+        reportedByReceiver += bytesReceived;
         charge();
         sessions = Math.max(0, sessions - 1);
         hasEnded = sessions == 0;
@@ -229,12 +262,32 @@ final class StreamFlow {
         }
     }
 
-    /**
-     * Returns the resources that have limited this flow: one, or several that were about equally busy.
-     *
-     * @param rivals the flows that may have shared resources with this one, including this one
-     */
-    List<Limit> limits(Collection<StreamFlow> rivals) {
+    /** Returns the time that faults have cost this flow, if any: the part of their time that no resource explains. */
+    Optional<Limit> stall(Collection<StreamFlow> rivals, List<FaultHistory.Period> faults) {
+        var obstacles = faults.stream()
+                .filter(fault -> STALLING.contains(fault.impact())
+                        && fault.isOn(sender.id(), receiver.id())
+                        && fault.overlaps(started, chargedAt))
+                .toList();
+        // TCP's backoff can double the time of a fault.
+        var disturbed = Period.union(obstacles.stream()
+                .map(fault -> new Period(
+                        fault.started(), fault.ended().multipliedBy(2).minus(fault.started())))
+                .toList());
+        var unexplained = period().length()
+                .minusNanos((long) (1e9 * Collections.max(seconds(rivals).values())));
+        var time = Collections.min(List.of(unexplained, Period.total(Period.intersect(disturbed, List.of(period())))));
+        return obstacles.stream()
+                .max(Comparator.comparing(fault -> fault.ended().minus(fault.started())))
+                .filter(any -> time.toSeconds() > 0)
+                .map(fault -> new Limit(
+                        Kind.STALL,
+                        fault.isOn(sender.id()) && !fault.isOn(receiver.id()) ? sender.id() : receiver.id(),
+                        0,
+                        time));
+    }
+
+    private Map<Limit, Double> seconds(Collection<StreamFlow> rivals) {
         var seconds = new LinkedHashMap<>(own);
         for (var flow : rivals) {
             double overlap = flow.period().fractionIn(period());
@@ -242,7 +295,18 @@ final class StreamFlow {
                 seconds.merge(limit, overlap * flow.secondsOf(limit, this), Double::sum);
             }
         }
-        double duration = period().seconds();
+        return seconds;
+    }
+
+    /**
+     * Returns the resources that have limited this flow: one, or several that were about equally busy.
+     *
+     * @param rivals the flows that may have shared resources with this one, including this one
+     * @param stalled the time in which the flow waited for a fault to end
+     */
+    List<Limit> limits(Collection<StreamFlow> rivals, Duration stalled) {
+        var seconds = seconds(rivals);
+        double duration = period().seconds() - stalled.toNanos() / 1e9;
         double busiest = Math.min(duration, Collections.max(seconds.values()));
         double busyMin = Math.max(BUSY_MIN * duration, TIE * busiest);
         var busy = new TreeMap<Kind, Limit>();

@@ -27,6 +27,7 @@ public final class Gauge {
         private @Nullable NodeId node;
         private double sum;
         private int count;
+        private boolean isStale;
 
         public void add(NodeId of, double value) {
             if (node == null || value > highest) {
@@ -35,6 +36,19 @@ public final class Gauge {
             }
             sum += value;
             count++;
+        }
+
+        /** Changes the value of a node that has been added. */
+        public void replace(NodeId of, double before, double value) {
+            isStale |= of.equals(node) && value < before;
+            sum -= before;
+            count--;
+            add(of, value);
+        }
+
+        /** Returns whether the highest value has been lowered, so that all nodes have to be tallied again. */
+        public boolean isStale() {
+            return isStale;
         }
 
         public double highest() {

@@ -12,13 +12,6 @@ public final class Gauges {
     /** The utilization, in percent, from which a resource counts as saturated. */
     public static final double SATURATED = 98;
 
-    public final Gauge diskBytes = Gauge.ofLevel();
-    public final Gauge diskPercent = Gauge.ofLevel("no disk has a capacity; set model.disk.capacity");
-
-    /** Like the two above, with the peaks of the worst SSTable layout. */
-    public final Gauge worstDiskBytes = Gauge.ofLevel();
-
-    public final Gauge worstDiskPercent = Gauge.ofLevel(diskPercent.emptyReason);
     public final Gauge balance = Gauge.ofLevel();
 
     /** The most live copies that any range lacks. */

@@ -2,25 +2,35 @@ package io.ringsim.metric;
 
 import io.ringsim.ring.NodeId;
 import io.ringsim.workload.MeasuredRequest;
+import io.ringsim.workload.RequestStats;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * A view of what a run has recorded so far, from which every metric is computed. It is valid until the run continues.
  *
  * @param table the metrics of the run
  * @param requests the requests of each workload, and those of the timeline's statements, in the order of their ends
+ * @param extension the time that was added after the timeline to measure declared traffic, if any; no duration includes it
  * @param steps the steps that have started; a running step ends now
  */
 public record Measurements(
         MetricTable table,
         Duration now,
         List<List<MeasuredRequest>> requests,
+        DeclaredRequests declared,
+        Map<Phase, Period> phases,
+        List<Period> extension,
         List<? extends StepTimes> steps,
         List<Operation> operations,
         List<Session> sessions,
         List<CreditWait> creditWaits,
-        Gauges gauges) {
+        Gauges gauges,
+        DiskGauges.Source disks) {
 
     /** An operation. A running one ends now. */
     public record Operation(String name, Period period, boolean isCompleted) {}
@@ -39,5 +49,39 @@ public record Measurements(
     /** Returns the whole run so far, as the one period of a list. */
     public List<Period> whole() {
         return Period.fromStart(now);
+    }
+
+    /** Returns the statistics of all requests that arrived in a period. */
+    public RequestStats requestsIn(Period period) {
+        return Scope.ofClients(this).in(period, period.until()).stats();
+    }
+
+    /** Returns the minute in which declared traffic had the highest error rate, or else the highest p99; empty without such traffic. */
+    public Optional<Period> worstMinute() {
+        var minutes = new TreeMap<RequestStats, Period>(
+                Comparator.comparingDouble(RequestStats::errorRate).thenComparing(RequestStats::p99));
+        Scope.ofDeclared(this)
+                .forEachWindow(
+                        Duration.ofMinutes(1),
+                        Duration.ofSeconds(15),
+                        (minute, scope) -> minutes.putIfAbsent(scope.stats(), minute));
+        return Optional.ofNullable(minutes.lastEntry()).map(Map.Entry::getValue);
+    }
+
+    /** Returns these measurements with only the requests that were really sent. */
+    public Measurements withoutDeclared() {
+        return new Measurements(
+                table,
+                now,
+                requests,
+                DeclaredRequests.NONE,
+                phases,
+                List.of(),
+                steps,
+                operations,
+                sessions,
+                creditWaits,
+                gauges,
+                disks);
     }
 }

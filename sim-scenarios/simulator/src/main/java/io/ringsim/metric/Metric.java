@@ -108,6 +108,12 @@ public record Metric(String name, Unit unit, Direction direction, String descrip
                 .toPlainString();
     }
 
+    /** Formats a fraction as a percentage with three significant digits, so that a small error rate is not printed as zero. */
+    @API(status = API.Status.INTERNAL)
+    public static String percentage(double fraction) {
+        return percent(100 * fraction).toPlainString() + "%";
+    }
+
     /** Keeps three digits of the distance from 100 where that is small, so that 99.99 is not printed as 100. */
     private static BigDecimal percent(double value) {
         return value > 99 && value < 100 ? BigDecimal.valueOf(100).subtract(rounded(100 - value)) : rounded(value);

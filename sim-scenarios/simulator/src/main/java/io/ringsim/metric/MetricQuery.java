@@ -1,11 +1,16 @@
 package io.ringsim.metric;
 
 import io.ringsim.metric.RequestGroup.Dimension;
+import io.ringsim.workload.MeasuredRequest;
 import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /**
  * A row of the {@link MetricTable}, applied to a part of a run. Immutable.
@@ -18,6 +23,11 @@ public record MetricQuery(MetricTable.Row row, Metric metric, String subject, So
     /** Windows overlap, so that a burst on the border of two of them is not split in half. */
     private static final int WINDOWS_PER_LENGTH = 4;
 
+    private static final Duration FINAL_TIME = Duration.ofSeconds(10);
+
+    /** A mean needs as many requests as the percentile that leaves out this share. */
+    private static final double TAIL_OF_MEAN = 0.05;
+
     /** Returns this query for the requests and the time that are also in the given groups. */
     public MetricQuery in(Map<Dimension, String> more) {
         var all = new TreeMap<>(groups);
@@ -25,9 +35,24 @@ public record MetricQuery(MetricTable.Row row, Metric metric, String subject, So
         return new MetricQuery(row, metric, subject, all);
     }
 
-    /** Returns this query for one node. Only the rows of {@link MetricTable.Source#SESSIONS} distinguish nodes. */
+    /** Returns this query for one node. Only streams and disk space distinguish nodes. */
     public MetricQuery on(String node) {
         return new MetricQuery(row, metric, node, groups);
+    }
+
+    /** Returns the metric, under the name of its group of requests if it has exactly one. */
+    public Metric namedMetric() {
+        return row.statistic().isPresent() && groups.size() == 1
+                ? MetricTable.query(
+                                row,
+                                groups.firstKey(),
+                                RequestGroup.word(groups.values().iterator().next()))
+                        .metric()
+                : metric;
+    }
+
+    public boolean isOfDiskSpace() {
+        return row.source() == MetricTable.Source.NODES || metric.name().startsWith("disk_used.");
     }
 
     /** Returns a bound in the metric's unit, for error messages. */
@@ -60,6 +85,64 @@ public record MetricQuery(MetricTable.Row row, Metric metric, String subject, So
         scope(run)
                 .withoutEstimatedFailures()
                 .forEachWindow(length, step, (window, scope) -> consumer.accept(window, read(scope)));
+    }
+
+    /**
+     * Returns a latency, an error rate or an availability in each phase of the run. A phase whose requests are too few to decide
+     * the given bound has no value, and is left out if it is shorter than a second.
+     */
+    public Map<Phase, Reading> readPhases(double bound, Measurements run) {
+        var statistic = row.statistic().orElseThrow();
+        double allowed = switch (statistic) {
+            case ERROR_RATE -> bound / 100;
+            case AVAILABILITY -> 1 - bound / 100;
+            case MEAN -> TAIL_OF_MEAN;
+
+            default -> 1 - statistic.quantile();
+        };
+        Predicate<MeasuredRequest> exceeds = metric.unit() == Metric.Unit.PERCENT
+                ? request -> !request.isSuccess()
+                : request -> request.latency().toNanos() / 1e6 > bound;
+        var all = scope(run);
+        var readings = new EnumMap<Phase, Reading>(Phase.class);
+        run.phases().forEach((phase, period) -> {
+            var scope = all.in(period, period.until());
+            if (scope.canDecide(allowed, exceeds)) {
+                readings.put(phase, read(scope));
+            } else if (period.length().toSeconds() > 0
+                    || (phase == Phase.AFTER && !run.declared().series().isEmpty())) {
+                readings.put(phase, Reading.none("too few requests"));
+            }
+        });
+        return readings;
+    }
+
+    /** Returns the value in the state in which declared traffic has left the ring. That state would last, however short its part of the run. */
+    public Optional<Reading> readFinalState(Measurements run) {
+        return run.extension().stream()
+                .map(added -> new Period(added.until().minus(FINAL_TIME), added.until()).intersect(added))
+                .map(last -> new Reading(
+                        read(scope(run).in(last, last.until())).value(), "at the end", Optional.of(last.from())))
+                .filter(Reading::hasValue)
+                .findFirst();
+    }
+
+    /** Returns the time since its first request in which the selected datacenter had no coordinator, so that its declared requests went elsewhere. */
+    public Duration timeWithoutCoordinator(Measurements run) {
+        var datacenter = groups.get(Dimension.DATACENTER);
+        if (datacenter == null) {
+            return Duration.ZERO;
+        }
+        var all = run.declared();
+        for (var group : groups.entrySet()) {
+            all = group.getKey() == Dimension.DATACENTER ? all : all.in(group.getKey(), group.getValue(), run.steps());
+        }
+        var local = all.in(Dimension.DATACENTER, datacenter, List.of()).periodsOf(any -> true);
+        var sinceFirst = local.stream()
+                .limit(1)
+                .map(first -> new Period(first.from(), run.now()))
+                .toList();
+        return Period.total(all.in(sinceFirst).periodsOf(any -> true)).minus(Period.total(local));
     }
 
     Reading read(Scope scope) {

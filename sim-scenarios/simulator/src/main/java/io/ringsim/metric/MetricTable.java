@@ -57,6 +57,8 @@ import java.util.regex.Pattern;
  * reference all read this table. Immutable.
  */
 public final class MetricTable {
+    public static final String PEAK_DISK = "disk_used.peak";
+
     /** The top of the range of {@code disk_used.peak}. */
     public static final String WORST_DISK = "disk_used.worst";
 
@@ -67,6 +69,7 @@ public final class MetricTable {
         STEPS("STEP"),
         OPERATIONS("OPERATION"),
         KEYSPACES("KEYSPACE"),
+        NODES("NODE"),
         SESSIONS(""),
         GAUGES(""),
         REQUESTS("");
@@ -103,6 +106,9 @@ public final class MetricTable {
 
     /** The names that stand for the placeholders and the groups of requests in a run. */
     public record Subjects(Map<Source, List<String>> names, Map<Dimension, List<String>> groups) {}
+
+    /** The results of a larger ring have no metrics of single nodes. Expectations and Java tests can still read them. */
+    private static final int NODES_LISTED = 16;
 
     private static final String ALL_OPERATIONS = "operations.duration";
     private static final String CLIENTS = "clients.";
@@ -148,18 +154,8 @@ public final class MetricTable {
     }
 
     private void addSafety() {
-        addLevel("disk_used", BYTES, "disk space used on a node", gauges -> gauges.diskBytes);
-        addLevel("disk_used", PERCENT, "share of a disk in use", gauges -> gauges.diskPercent);
-        add(
-                lower(WORST_DISK, BYTES, "Highest disk space used, with the worst SSTable sizes"),
-                GAUGES,
-                PEAK,
-                scope -> scope.peak(scope.gauges().worstDiskBytes));
-        add(
-                lower(WORST_DISK, PERCENT, "Highest share of a disk in use, with the worst SSTable sizes"),
-                GAUGES,
-                PEAK,
-                scope -> scope.peak(scope.gauges().worstDiskPercent));
+        addDisk(BYTES, "disk space used", disks -> disks.bytes, disks -> disks.worstBytes);
+        addDisk(PERCENT, "share of a disk in use", disks -> disks.percent, disks -> disks.worstPercent);
         var balance = lower("balance", RATIO, "Highest load by ownership, against the mean of its datacenter");
         add(balance, GAUGES, NONE, scope -> scope.end(scope.gauges().balance));
         var skew = lower("skew.KEYSPACE", RATIO, "Highest ownership of KEYSPACE, against the mean of its datacenter");
@@ -169,8 +165,26 @@ public final class MetricTable {
                 NONE,
                 (scope, name) -> scope.end(scope.gauges().skewOf(name))));
         var atRisk = lower("under_replicated", SECONDS, "Time during which a range lacked a live replica");
-        add(atRisk, GAUGES, TOTAL, scope -> scope.timeAtLeast(1, scope.gauges().missingReplicas));
+        add(atRisk, GAUGES, TOTAL, Scope::timeUnderReplicated);
         addLevel("missing_replicas", COUNT, "number of replicas that a range lacked", gauges -> gauges.missingReplicas);
+    }
+
+    /** The subject is a node, or empty for the fullest disk. */
+    private void addDisk(
+            Unit unit, String what, Function<DiskGauges, Gauge> judged, Function<DiskGauges, Gauge> worst) {
+        BiFunction<Scope, String, Reading> peak = (scope, node) -> scope.peak(judged.apply(scope.disks(node)));
+        BiFunction<Scope, String, Reading> end = (scope, node) -> scope.end(judged.apply(scope.disks(node)));
+        rows.add(new Row(lower(PEAK_DISK, unit, "Highest " + what), GAUGES, PEAK, peak));
+        rows.add(new Row(lower("disk_used.end", unit, "Highest " + what + ", at the end"), GAUGES, NONE, end));
+        rows.add(new Row(
+                lower(WORST_DISK, unit, "Highest " + what + ", with the worst SSTable sizes"),
+                GAUGES,
+                PEAK,
+                (scope, node) -> scope.peak(worst.apply(scope.disks(node)))));
+        rows.add(new Row(
+                lower("node.NODE.disk_used.peak", unit, "Highest " + what + " on NODE"), Source.NODES, PEAK, peak));
+        rows.add(
+                new Row(lower("node.NODE.disk_used.end", unit, "Final " + what + " on NODE"), Source.NODES, NONE, end));
     }
 
     private void addClients() {
@@ -228,7 +242,9 @@ public final class MetricTable {
 
     private void addLoad() {
         for (var resource : NodeResource.values()) {
-            var name = resource.name().toLowerCase(Locale.ROOT);
+            var name = resource == NodeResource.DISK
+                    ? "disk_busy"
+                    : resource.name().toLowerCase(Locale.ROOT);
             var what = resource.label() + " utilization";
             var peak = lower(name + ".peak", PERCENT, "Highest " + what + " of a node");
             add(peak, GAUGES, PEAK, scope -> scope.peak(scope.gauges().of(resource)));
@@ -305,6 +321,32 @@ public final class MetricTable {
                 .orElse(row.metric);
     }
 
+    /** Returns a short name of a metric for sentences and headings, such as {@code peak disk use}. Most have only their own name. */
+    public static String titleOf(String name) {
+        var group = OF_GROUP.matcher(name);
+        if (group.matches()) {
+            return titleOf(CLIENTS + group.group(3)).replace(" latency", "")
+                    + (group.group(1).equals("level") ? " at " : " " + group.group(1) + " ")
+                    + group.group(2);
+        }
+        return switch (name) {
+            case PEAK_DISK, "disk_used" -> "peak disk use";
+            case "disk_used.end" -> "final disk use";
+            case ALL_OPERATIONS -> "duration";
+            case "streamed" -> "data moved";
+            case "under_replicated" -> "time at risk";
+            case "clients.failed" -> "failed requests";
+            case "compaction_backlog.peak" -> "compaction backlog";
+            case "pending_hints.drain_time" -> "hint delivery";
+            case "clients.mean", "clients.p50", "clients.p95", "clients.p99", "clients.p999", "clients.max" ->
+                name.substring(CLIENTS.length()) + " latency";
+            default ->
+                name.startsWith(CLIENTS)
+                        ? name.substring(CLIENTS.length()).replace('_', ' ')
+                        : name.replace(".duration", " time");
+        };
+    }
+
     public List<Metric> plugins() {
         return plugins;
     }
@@ -355,7 +397,7 @@ public final class MetricTable {
         }
         for (var row : rows) {
             // An earlier row with a fixed name hides a later one with a placeholder.
-            if (found.isEmpty() || row.source.placeholder.isEmpty()) {
+            if (found.isEmpty() || row.source.placeholder.isEmpty() || row.source == Source.NODES) {
                 subjectIn(name, row).ifPresent(subject -> found.add(query(row, subject)));
             }
         }
@@ -426,13 +468,18 @@ public final class MetricTable {
 
     /** Suggests a name for one that is misspelled, or that lacks a part or has a wrong one. */
     public static String suggestion(String name, Collection<String> names) {
+        if (name.matches("disk(\\..*)?")) {
+            return "use disk_used.peak for space, or " + name.replace("disk", "disk_busy")
+                    + " for the time that the disk is busy";
+        }
         var similar = new ArrayList<String>();
         Suggestion.closest(name, names).ifPresent(similar::add);
         for (var known : names) {
             var family = known.substring(0, Math.max(0, known.lastIndexOf('.')));
             boolean isOfFamily = name.startsWith(family + ".")
                     || Suggestion.closest(name, List.of(family)).isPresent();
-            boolean isRelated = known.endsWith("." + name) || (!family.isEmpty() && isOfFamily);
+            boolean isRelated =
+                    (known.endsWith("." + name) && !known.startsWith("node.")) || (!family.isEmpty() && isOfFamily);
             if (isRelated && !OF_GROUP.matcher(known).matches() && !similar.contains(known)) {
                 similar.add(known);
             }
@@ -457,7 +504,7 @@ public final class MetricTable {
         return new MetricQuery(row, metric, subject, new TreeMap<>());
     }
 
-    private static MetricQuery query(Row row, Dimension by, String group) {
+    static MetricQuery query(Row row, Dimension by, String group) {
         var plain = row.metric;
         var name = CLIENTS + by.word() + "." + group + "." + plain.name().substring(CLIENTS.length());
         var metric =
@@ -493,7 +540,11 @@ public final class MetricTable {
         var clients = Scope.ofClients(run);
         var scopes = new LinkedHashMap<Map<Dimension, String>, Scope>();
         var values = new LinkedHashMap<Metric, Double>();
-        for (var query : queries(subjectsOf(run))) {
+        var subjects = subjectsOf(run);
+        if (run.disks().nodes().size() > NODES_LISTED) {
+            subjects.names.remove(Source.NODES);
+        }
+        for (var query : queries(subjects)) {
             boolean isOfClients = query.row().source == Source.REQUESTS;
             var scope = isOfClients ? scopes.computeIfAbsent(query.groups(), clients::narrow) : ring;
             var reading = query.read(scope);
@@ -510,7 +561,8 @@ public final class MetricTable {
                 .map(Measurements.Operation::name)
                 .distinct()
                 .toList();
-        var requests = run.requests().stream().flatMap(List::stream).toList();
+        var requests = run.declared()
+                .addedTo(run.requests().stream().flatMap(List::stream).toList());
         var groups = new TreeMap<Dimension, List<String>>();
         for (var by : Dimension.values()) {
             // A mean over only the seeds that have a kind of error would mislead.
@@ -520,6 +572,7 @@ public final class MetricTable {
         }
         var names = new TreeMap<Source, List<String>>();
         names.put(Source.STEPS, steps);
+        names.put(Source.NODES, run.disks().nodes());
         names.put(Source.OPERATIONS, operations);
         names.put(Source.KEYSPACES, List.copyOf(run.gauges().skews.keySet()));
         return new Subjects(names, groups);

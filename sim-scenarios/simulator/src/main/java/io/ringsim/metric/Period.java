@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /** An interval of virtual time, including both ends. */
 public record Period(Duration from, Duration until) {
@@ -27,6 +28,22 @@ public record Period(Duration from, Duration until) {
     /** Returns the time that both periods cover. Its length is negative if there is none. */
     Period intersect(Period other) {
         return new Period(later(from, other.from), until.compareTo(other.until) < 0 ? until : other.until);
+    }
+
+    /** Returns the time that both lists cover. */
+    public static List<Period> intersect(List<Period> some, List<Period> others) {
+        var common = new ArrayList<Period>();
+        for (var one : some) {
+            others.forEach(other -> common.add(one.intersect(other)));
+        }
+        common.removeIf(period -> period.length().isNegative());
+        return common;
+    }
+
+    /** Returns the period from the earliest start to the latest end, or empty if there is no period. */
+    public static Optional<Period> spanning(List<Period> periods) {
+        var union = union(periods);
+        return union.stream().findFirst().map(first -> new Period(first.from, union.get(union.size() - 1).until));
     }
 
     /** Returns the fraction of this period that lies in another one. An instant lies in it wholly, or not at all. */

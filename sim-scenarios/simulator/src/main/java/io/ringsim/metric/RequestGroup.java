@@ -115,34 +115,39 @@ public record RequestGroup(Dimension by, String name, RequestStats stats, List<O
     }
 
     /** Returns the groups that have a request: first by each property, then by the phases of each step. */
-    public static List<RequestGroup> of(List<MeasuredRequest> requests, List<? extends StepTimes> steps) {
+    public static List<RequestGroup> of(
+            List<MeasuredRequest> requests, DeclaredRequests declared, List<? extends StepTimes> steps) {
         var ordered = requests.stream()
                 .sorted(Comparator.comparing(MeasuredRequest::arrival))
                 .toList();
         var groups = new ArrayList<RequestGroup>();
         Stream.of(Dimension.values())
                 .filter(by -> !by.isPhase())
-                .forEach(by -> by.namesIn(ordered).forEach(name -> groups.add(of(by, name, ordered, steps))));
+                .forEach(by -> by.namesIn(declared.addedTo(ordered))
+                        .forEach(name -> groups.add(of(by, name, ordered, declared, steps))));
         steps.stream()
                 .map(StepTimes::label)
                 .distinct()
                 .forEach(label -> Stream.of(Dimension.values())
                         .filter(Dimension::isPhase)
-                        .forEach(by -> groups.add(of(by, label, ordered, steps))));
+                        .forEach(by -> groups.add(of(by, label, ordered, declared, steps))));
         groups.removeIf(group -> group.stats.count() == 0);
         return groups;
     }
 
     private static RequestGroup of(
-            Dimension by, String name, List<MeasuredRequest> ordered, List<? extends StepTimes> steps) {
-        var filter = by.select(name, steps);
+            Dimension by,
+            String name,
+            List<MeasuredRequest> ordered,
+            DeclaredRequests declared,
+            List<? extends StepTimes> steps) {
+        var sent = ordered.stream().filter(by.select(name, steps)).toList();
+        var selected = declared.in(by, name, steps);
         return new RequestGroup(
                 by,
                 name,
-                RequestStats.of(ordered, filter),
-                by.isPhase() || by == Dimension.ERROR
-                        ? List.of()
-                        : outagesOf(ordered.stream().filter(filter).toList()));
+                RequestStats.of(selected.addedTo(sent), any -> true),
+                by.isPhase() || by == Dimension.ERROR ? List.of() : outagesOf(sent, selected));
     }
 
     /** Returns a name as a part of a metric's name: {@code bootstrap-n7}. */
@@ -158,9 +163,9 @@ public record RequestGroup(Dimension by, String name, RequestStats stats, List<O
         return steps.stream().filter(step -> isNamed(step.label(), labelOrWord)).toList();
     }
 
-    /** Returns the outages of requests that are in the order of their arrivals. */
-    static List<Outage> outagesOf(List<MeasuredRequest> ordered) {
-        var outages = new ArrayList<Outage>();
+    /** Returns the outages of requests that are in the order of their arrivals, and those of declared requests. */
+    static List<Outage> outagesOf(List<MeasuredRequest> ordered, DeclaredRequests declared) {
+        var outages = new ArrayList<>(declared.outages());
         int first = 0;
         for (int i = 0; i <= ordered.size(); i++) {
             if (i == ordered.size() || ordered.get(i).isSuccess()) {
@@ -174,6 +179,7 @@ public record RequestGroup(Dimension by, String name, RequestStats stats, List<O
             }
         }
         outages.removeIf(outage -> outage.length().compareTo(OUTAGE_MIN) < 0);
+        outages.sort(Comparator.comparing(Outage::from));
         return outages;
     }
 

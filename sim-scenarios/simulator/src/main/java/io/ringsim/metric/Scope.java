@@ -7,6 +7,7 @@ import io.ringsim.workload.RequestStats;
 import io.ringsim.workload.RequestType;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -20,13 +21,18 @@ import org.jspecify.annotations.Nullable;
 
 /** The periods and the requests of a run over which a metric is computed, and the computations. Not thread-safe. */
 final class Scope {
+    /** So many slow or failed requests in a small sample can be random. */
+    private static final int OUTLIERS_MAX = 2;
+
     private final Measurements run;
     private final List<Period> periods;
     private final List<MeasuredRequest> requests;
+    private final DeclaredRequests declared;
     private @Nullable RequestStats stats;
 
     /** The requests are in the order of their arrivals. */
-    private Scope(Measurements run, List<Period> periods, List<MeasuredRequest> requests) {
+    private Scope(Measurements run, List<Period> periods, List<MeasuredRequest> requests, DeclaredRequests declared) {
+        this.declared = declared;
         this.run = run;
         this.periods = periods;
         this.requests = requests;
@@ -34,7 +40,11 @@ final class Scope {
 
     /** Returns the whole run, without its requests. */
     static Scope ofRing(Measurements run) {
-        return new Scope(run, run.whole(), List.of());
+        return new Scope(run, run.whole(), List.of(), DeclaredRequests.NONE);
+    }
+
+    static Scope ofDeclared(Measurements run) {
+        return new Scope(run, run.declared().periodsOf(any -> true), List.of(), run.declared());
     }
 
     /** Returns all requests, and the time from the first arrival to the last. */
@@ -42,11 +52,16 @@ final class Scope {
         var all = new ArrayList<MeasuredRequest>();
         run.requests().forEach(all::addAll);
         all.sort(Comparator.comparing(MeasuredRequest::arrival));
-        var active = all.isEmpty()
-                ? run.whole()
-                : List.of(
-                        new Period(all.get(0).arrival(), all.get(all.size() - 1).arrival()));
-        return new Scope(run, active, all);
+        return new Scope(run, activeTime(run, all, run.declared()), all, run.declared());
+    }
+
+    private static List<Period> activeTime(Measurements run, List<MeasuredRequest> sent, DeclaredRequests declared) {
+        var active = new ArrayList<>(declared.periodsOf(any -> true));
+        if (!sent.isEmpty()) {
+            active.add(
+                    new Period(sent.get(0).arrival(), sent.get(sent.size() - 1).arrival()));
+        }
+        return Period.spanning(active).map(List::of).orElse(run.whole());
     }
 
     /** Returns the time since an instant, and the requests that have ended in it. Does not read the older requests. */
@@ -58,29 +73,26 @@ final class Scope {
             }
         }
         recent.sort(Comparator.comparing(MeasuredRequest::arrival));
-        return new Scope(run, List.of(new Period(start, run.now())), recent);
+        var periods = List.of(new Period(start, run.now()));
+        return new Scope(run, periods, recent, run.declared().in(periods));
     }
 
     /** Returns the part of this scope that is in all of the groups. */
     Scope narrow(Map<Dimension, String> groups) {
         var kept = periods;
+        var selected = declared;
         Predicate<MeasuredRequest> filter = request -> true;
         for (var group : groups.entrySet()) {
             filter = filter.and(group.getKey().select(group.getValue(), run.steps()));
+            selected = selected.in(group.getKey(), group.getValue(), run.steps());
             if (group.getKey().isPhase()) {
-                kept = intersect(kept, group.getKey().periods(group.getValue(), run.steps(), run.now()));
+                kept = Period.intersect(kept, group.getKey().periods(group.getValue(), run.steps(), run.now()));
             }
         }
-        return new Scope(run, kept, requests.stream().filter(filter).toList());
-    }
-
-    private static List<Period> intersect(List<Period> some, List<Period> others) {
-        var common = new ArrayList<Period>();
-        for (var one : some) {
-            others.forEach(other -> common.add(one.intersect(other)));
+        if (selected.isEmpty() && !declared.isEmpty() && !run.extension().isEmpty()) {
+            kept = Period.intersect(kept, activeTime(run, requests, selected)); // workloads stop before the extension
         }
-        common.removeIf(period -> period.length().isNegative());
-        return common;
+        return new Scope(run, kept, requests.stream().filter(filter).toList(), selected);
     }
 
     /**
@@ -93,7 +105,12 @@ final class Scope {
             var lastStart = period.until().minus(length);
             for (var start = period.from(); start.compareTo(lastStart) < 0; start = start.plus(step)) {
                 var window = new Period(start, start.plus(length));
-                consumer.accept(window, in(window, window.until()));
+                var withPrevious = new Period(start.minus(step), window.until());
+                boolean isLikePrevious =
+                        requests.isEmpty() && !start.equals(period.from()) && declared.isConstantIn(withPrevious);
+                if (!isLikePrevious) {
+                    consumer.accept(window, in(window, window.until()));
+                }
             }
             var last = new Period(lastStart, period.until()).intersect(period);
             consumer.accept(last, in(last, last.until().plusNanos(1)));
@@ -105,12 +122,16 @@ final class Scope {
         var kept = requests.stream()
                 .filter(request -> request.isSuccess() || request.standsFor() == 0)
                 .toList();
-        return new Scope(run, periods, kept);
+        return new Scope(run, periods, kept, declared);
     }
 
     /** Returns one window, with the requests that arrive from its start and before the given time. */
     Scope in(Period window, Duration arrivalsBefore) {
-        return new Scope(run, List.of(window), requests.subList(indexOf(window.from()), indexOf(arrivalsBefore)));
+        return new Scope(
+                run,
+                List.of(window),
+                requests.subList(indexOf(window.from()), indexOf(arrivalsBefore)),
+                declared.in(List.of(window)));
     }
 
     /** Returns the index of the first request that does not arrive before a time. */
@@ -126,6 +147,10 @@ final class Scope {
         return run.gauges();
     }
 
+    DiskGauges disks(String node) {
+        return run.disks().of(node);
+    }
+
     private boolean contains(Duration time) {
         return periods.stream().anyMatch(period -> period.contains(time));
     }
@@ -134,8 +159,16 @@ final class Scope {
         return periods.stream().mapToDouble(Period::seconds).sum();
     }
 
+    private double secondsOutsideExtension(List<Period> some) {
+        return seconds(some) - seconds(Period.intersect(some, run.extension()));
+    }
+
     Reading length() {
-        return Reading.of(seconds(periods));
+        return Reading.of(secondsOutsideExtension(periods));
+    }
+
+    Reading timeUnderReplicated() {
+        return Reading.of(secondsOutsideExtension(gauges().missingReplicas.atLeast(1, periods)));
     }
 
     /** Returns the mean duration of the operations of one kind that have completed in this scope. */
@@ -161,7 +194,9 @@ final class Scope {
         if (ended.isEmpty()) {
             return Reading.none(otherwise + (all.isEmpty() ? "" : " in that time"));
         }
-        return Reading.of(seconds(ended) / ended.size(), ended.size() > 1 ? "as the mean of " + ended.size() : "");
+        return Reading.of(
+                secondsOutsideExtension(ended) / ended.size(),
+                ended.size() > 1 ? "as the mean of " + ended.size() : "");
     }
 
     /** Returns the time of this scope that lies between the start of the first operation and the end of the last. */
@@ -172,7 +207,7 @@ final class Scope {
             return Reading.none("no operation has run");
         }
         var all = new Period(busy.get(0).from(), busy.get(busy.size() - 1).until());
-        return Reading.of(seconds(intersect(periods, List.of(all))));
+        return Reading.of(seconds(Period.intersect(periods, List.of(all))));
     }
 
     /**
@@ -233,7 +268,10 @@ final class Scope {
         var at = sample.at().compareTo(start) < 0 ? start : sample.at();
         var place = sample.node().map(node -> "on " + node).orElse("");
         return hasTime && sample.highest() > 0
-                ? new Reading(sample.highest(), (place + " at " + Amounts.duration(at)).strip(), Optional.of(at))
+                ? new Reading(
+                        sample.highest(),
+                        (place + " at " + Amounts.duration(at)).strip(),
+                        Optional.of(Collections.min(List.of(at, run.now()))))
                 : Reading.of(sample.highest(), sample.highest() > 0 ? place : "");
     }
 
@@ -260,17 +298,33 @@ final class Scope {
 
     /** Returns a statistic of the requests, which has no value without a request. */
     private Reading ofRequests(ToDoubleFunction<RequestStats> statistic, Function<RequestStats, String> detail) {
-        if (requests.isEmpty()) {
+        if (stats().count() == 0) {
             return Reading.none("no request matched; check that the clients run during the selected time");
         }
+        return Reading.of(statistic.applyAsDouble(stats()), detail.apply(stats()));
+    }
+
+    RequestStats stats() {
         if (stats == null) {
-            stats = RequestStats.of(requests, any -> true);
+            stats = RequestStats.of(declared.addedTo(requests), any -> true);
         }
-        return Reading.of(statistic.applyAsDouble(stats), detail.apply(stats));
+        return stats;
+    }
+
+    /**
+     * Returns whether the requests can decide an upper bound: they are so many that one may exceed it, or several do.
+     *
+     * @param allowed the share of the requests that may exceed the bound
+     */
+    boolean canDecide(double allowed, Predicate<MeasuredRequest> exceeds) {
+        boolean areEnough = allowed == 0 || stats().count() >= Math.round(1 / allowed) || !declared.isEmpty();
+        return stats().count() > 0 && (areEnough || MeasuredRequest.count(requests, exceeds) > OUTLIERS_MAX);
     }
 
     Reading latency(Function<RequestStats, Duration> statistic) {
-        return ofRequests(all -> statistic.apply(all).toNanos() / 1e6, all -> "over " + requests(all));
+        return ofRequests(
+                all -> statistic.apply(all).toNanos() / 1e6,
+                all -> declared.series().isEmpty() ? "over " + requests(all) : "");
     }
 
     Reading failed() {
@@ -288,21 +342,21 @@ final class Scope {
     }
 
     Reading requestCount() {
-        return Reading.of((double) MeasuredRequest.count(requests, any -> true));
+        return Reading.of((double) stats().count());
     }
 
     Reading throughput() {
-        long succeeded = MeasuredRequest.count(requests, MeasuredRequest::isSuccess);
+        long succeeded = stats().succeeded();
         return seconds(periods) > 0
                 ? Reading.of(succeeded / seconds(periods), "from " + Amounts.count(succeeded, "successful request"))
                 : Reading.none("the clients did not run in the selected time");
     }
 
     Reading outage() {
-        var outages = RequestGroup.outagesOf(requests);
-        double seconds = outages.stream()
-                .mapToDouble(outage -> outage.length().toNanos() / 1e9)
-                .sum();
+        var outages = RequestGroup.outagesOf(requests, declared);
+        double seconds = seconds(Period.union(outages.stream()
+                .map(outage -> new Period(outage.from(), outage.until()))
+                .toList()));
         return ofRequests(any -> seconds, any -> "in " + Amounts.count(outages.size(), "outage"));
     }
 
@@ -324,7 +378,8 @@ final class Scope {
             }
         }
         if (reads == 0) {
-            return Reading.none("no read of a key succeeded");
+            return Reading.none("no read of a key succeeded"
+                    + (declared.isEmpty() ? "" : "; only a workload on rows can find stale reads"));
         }
         var detail = "with " + Amounts.count(stale) + " of " + Amounts.count(reads, "read") + " stale";
         return Reading.of(statistic.applyAsDouble(new Staleness(reads, stale, oldest)), detail);

@@ -11,9 +11,10 @@ import java.util.Map;
  * The values of metrics in consecutive windows from the start of a run. The last window may be shorter.
  *
  * @param values the value in each window, by {@link Metric#column}; NaN where a window has none
+ * @param disks the use of each node's disk, at its own times
  */
-public record TimeSeries(Duration window, Map<String, List<Double>> values) {
-    public static final TimeSeries EMPTY = new TimeSeries(Duration.ofSeconds(1), Collections.emptyMap());
+public record TimeSeries(Duration window, Map<String, List<Double>> values, List<DiskRow> disks) {
+    public static final TimeSeries EMPTY = new TimeSeries(Duration.ofSeconds(1), Collections.emptyMap(), List.of());
 
     private static final int WINDOWS_MAX = 300;
     private static final long[] ROUND_SECONDS = {1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600, 7200, 21_600, 86_400};
@@ -26,7 +27,7 @@ public record TimeSeries(Duration window, Map<String, List<Double>> values) {
         }
         var series = of(run.table().varying(), Duration.ofSeconds(ROUND_SECONDS[index]), run);
         series.values.values().removeIf(values -> values.stream().allMatch(value -> value.isNaN()));
-        return series;
+        return new TimeSeries(series.window, series.values, run.disks().rows());
     }
 
     /** Returns the series of some metrics, which must select the same groups. */
@@ -42,6 +43,6 @@ public record TimeSeries(Duration window, Map<String, List<Double>> values) {
                         .add(query.read(scope).value());
             }
         }
-        return new TimeSeries(window, values);
+        return new TimeSeries(window, values, List.of());
     }
 }

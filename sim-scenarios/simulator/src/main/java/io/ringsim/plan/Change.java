@@ -9,7 +9,6 @@ import io.ringsim.ring.TokenRing;
 import io.ringsim.scenario.ClientStep;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.KeyspaceSpec;
-import io.ringsim.scenario.Limits;
 import io.ringsim.scenario.Model;
 import io.ringsim.scenario.ModelOverride;
 import io.ringsim.scenario.OperatorAction;
@@ -211,7 +210,7 @@ public record Change(String name, Kind kind, Scenario scenario, int first, int c
                 .toList();
         var limits = scenario.limits();
         return with(scenario.withKeyspaces(keyspaces)
-                .withLimits(new Limits(
+                .withLimits(limits.with(
                         limits.virtual().multipliedBy((long) Math.ceil(cost.of(TableShape.DEFAULTS))),
                         limits.events())));
     }
@@ -224,7 +223,8 @@ public record Change(String name, Kind kind, Scenario scenario, int first, int c
     Change simplified(Consumer<String> notes) {
         var simple = scenario.withExpect(List.of()).withRing(ringWithNewRacks());
         if (kind != Kind.TIMELINE) {
-            simple = simple.withLimits(new Limits(TIME_MAX, scenario.limits().events()));
+            simple = simple.withLimits(
+                    scenario.limits().with(TIME_MAX, scenario.limits().events()));
         }
         boolean needsClients = scenario.timeline().stream()
                 .anyMatch(step -> step.action() instanceof ClientStep

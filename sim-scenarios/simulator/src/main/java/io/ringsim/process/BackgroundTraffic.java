@@ -6,6 +6,7 @@ import io.ringsim.coordinator.HintSettings;
 import io.ringsim.coordinator.StorageMessage;
 import io.ringsim.data.TableId;
 import io.ringsim.hardware.NodeDisks;
+import io.ringsim.hardware.NodeResource;
 import io.ringsim.network.simulated.CutLinks;
 import io.ringsim.network.simulated.NetworkObserver;
 import io.ringsim.network.simulated.SimulatedNetwork.MessageRate;
@@ -14,6 +15,7 @@ import io.ringsim.resource.Arrivals;
 import io.ringsim.resource.ResourceQueue;
 import io.ringsim.resource.SharedArrivals;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.NodeSet;
 import io.ringsim.ring.RingView;
 import io.ringsim.runtime.EventQueue;
 import io.ringsim.schema.Schema;
@@ -31,10 +33,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -66,7 +70,7 @@ public final class BackgroundTraffic implements NetworkObserver {
     private static final long MEBIBYTE = 1 << 20;
 
     /** The size of a read request or an acknowledgement, and the overhead of a message or log entry with a row. */
-    private static final int HEADER_BYTES = 100;
+    public static final int HEADER_BYTES = 100;
 
     private static final int SECONDS_PER_FLUSH = 10;
 
@@ -85,7 +89,7 @@ public final class BackgroundTraffic implements NetworkObserver {
             List<NodeId> serving,
             SortedSet<NodeId> responding,
             List<NodeId> slow,
-            int partitions) {}
+            int linkChanges) {}
 
     /**
      * The compaction of one node, in bytes per second.
@@ -151,7 +155,21 @@ public final class BackgroundTraffic implements NetworkObserver {
     private double commonRate;
     private double requestRate;
 
-    private int partitions;
+    /** The number of changes of the partitions and of the DOWN marks. */
+    private int linkChanges;
+
+    private final Map<NodeId, Set<NodeId>> markedDown = new HashMap<>();
+    private final Map<TableId, TrafficRouter> routers = new HashMap<>();
+    private final List<Runnable> observers = new ArrayList<>();
+
+    /** The share of its writes that each overloaded node sheds. */
+    private Map<NodeId, Double> shedShares = new TreeMap<>();
+
+    /** The time for which all queues stay about as long as at the last update. */
+    private double stableSeconds;
+
+    /** The second from which writes are only load; see {@link #freezeData}. */
+    private long frozenAt = Long.MAX_VALUE;
 
     /** The compaction of each node at the last update. */
     private final Map<NodeId, Compacting> compacting = new HashMap<>();
@@ -170,6 +188,12 @@ public final class BackgroundTraffic implements NetworkObserver {
 
     private boolean isStopped;
 
+    /**
+     * The nodes that were slow at the last update. The snitch thus reacts after at least a second, so that the peak of a
+     * slow disk does not depend on the instant between two updates at which a fault begins.
+     */
+    private List<NodeId> measuredSlow = List.of();
+
     BackgroundTraffic(RunningRing ring) {
         this.ring = ring;
         this.settings = ring.settings();
@@ -182,7 +206,7 @@ public final class BackgroundTraffic implements NetworkObserver {
         tables.forEach(table -> writes.put(table.id(), new TableWrites(ring, table)));
     }
 
-    boolean isActive() {
+    public boolean isActive() {
         return !isStopped;
     }
 
@@ -194,6 +218,38 @@ public final class BackgroundTraffic implements NetworkObserver {
     /** Returns the requests per second that clients send to all tables. */
     public double requestRate() {
         return requestRate;
+    }
+
+    /** Registers a task that runs after each update of the load, and when the traffic stops. */
+    public void observe(Runnable observer) {
+        observers.add(observer);
+    }
+
+    /** Returns the router of a table with traffic; empty until a member has served. */
+    public Optional<TrafficRouter> routerOf(TableId table) {
+        return Optional.ofNullable(routers.get(table));
+    }
+
+    /** Returns the members of a node's own view that it marks DOWN, as an unmodifiable set. */
+    public Set<NodeId> markedDownBy(NodeId node) {
+        return markedDown.getOrDefault(node, Collections.emptySet());
+    }
+
+    /** Returns the mean number of SSTables that a read of a table visits on a node. */
+    public double sstablesPerRead(TableId table, NodeId node) {
+        var backlog = backlogs.getOrDefault(table, Collections.emptyMap()).get(node);
+        return backlog == null ? 1 : backlog.sstablesPerRead();
+    }
+
+    /** Returns whether the queue of a resource is growing or draining. */
+    public boolean hasChangingQueue() {
+        return Double.isFinite(stableSeconds);
+    }
+
+    /** Keeps the load, but lets no later write, hint or expiry change the data on the disks. */
+    public void freezeData() {
+        flush();
+        frozenAt = seconds;
     }
 
     /** Returns the flushed bytes that the node has yet to rewrite. The value stays when the traffic stops. */
@@ -216,7 +272,7 @@ public final class BackgroundTraffic implements NetworkObserver {
     }
 
     public boolean isDeliveringHints() {
-        return isDeliveringHints && isActive();
+        return isDeliveringHints && isActive() && seconds <= frozenAt;
     }
 
     /** Returns a number that grows when the traffic may have changed which replicas lack writes. */
@@ -252,7 +308,7 @@ public final class BackgroundTraffic implements NetworkObserver {
 
     /** Puts all writes so far on the disks. */
     void flush() {
-        if (isActive() && routed.isPresent()) {
+        if (isActive() && routed.isPresent() && seconds <= frozenAt) {
             catchUp();
             for (var table : tables) {
                 writesOf(table).flush(sharesOf(table), node -> onDiskFull(node, table));
@@ -283,6 +339,7 @@ public final class BackgroundTraffic implements NetworkObserver {
             isStopped = true;
             requestRate = 0;
             ring.nodes().forEach(node -> apply(node, new Work()));
+            observers.forEach(Runnable::run);
         }
     }
 
@@ -293,16 +350,25 @@ public final class BackgroundTraffic implements NetworkObserver {
 
     void onState(Node.State state) {
         states.put(state.node(), state);
+        var knowledge = state.knowledge();
+        var down = new TreeSet<>(NodeSet.of(knowledge.up())
+                .absentMembers(knowledge.view().ring())
+                .toList());
+        down.remove(state.node());
+        if (!down.equals(markedDownBy(state.node()))) {
+            markedDown.put(state.node(), Collections.unmodifiableSet(down));
+            linkChanges++;
+        }
     }
 
     @Override
     public void partitioned(CutLinks partition) {
-        partitions++;
+        linkChanges++;
     }
 
     @Override
     public void healed(CutLinks partition) {
-        partitions++;
+        linkChanges++;
     }
 
     /** Applies the traffic of the coming second, and sets the load that it causes. */
@@ -329,7 +395,28 @@ public final class BackgroundTraffic implements NetworkObserver {
         routed = topology;
         var work = advance(1);
         work.forEach(this::apply);
+        topology.ifPresent(current -> measuredSlow = slow(current.serving()));
+        readQueues();
         scheduleUpdate(seconds + secondsToSkip());
+        observers.forEach(Runnable::run);
+    }
+
+    private void readQueues() {
+        var shedding = new TreeMap<NodeId, Double>();
+        stableSeconds = Double.POSITIVE_INFINITY;
+        for (var node : ring.nodes()) {
+            for (var resource : NodeResource.values()) {
+                var delay = node.delay(resource);
+                stableSeconds = Math.min(stableSeconds, delay.stableSeconds());
+                if (delay.shedShare() > 0 && resource != NodeResource.NETWORK_OUT) {
+                    shedding.merge(node.id(), delay.shedShare(), Math::max);
+                }
+            }
+        }
+        if (!shedding.keySet().equals(shedShares.keySet())) {
+            writes.values().forEach(TableWrites::onRoutingChanged);
+        }
+        shedShares = shedding;
     }
 
     private void scheduleUpdate(long after) {
@@ -345,6 +432,7 @@ public final class BackgroundTraffic implements NetworkObserver {
         long steady = ring.steadyState().length().toSeconds();
         long untilNextStage = stageEnds(seconds - 1).min().orElse(Long.MAX_VALUE) - seconds;
         long skipped = Math.min(Math.min(skippedMax, steady / UPDATES_PER_STEADY_STATE), untilNextStage);
+        skipped = Math.min(skipped, (long) stableSeconds);
         for (var node : ring.nodes()) {
             skipped = Math.min(skipped, (long)
                     compacting.getOrDefault(node.id(), Compacting.NONE).lasts());
@@ -400,7 +488,9 @@ public final class BackgroundTraffic implements NetworkObserver {
         isDeliveringHints = false;
         var hintShares = hintShares(routed.get(), length);
         for (var table : tables) {
-            var delivered = advanceHints(table, routed.get(), hintShares, work, length);
+            var delivered = seconds <= frozenAt
+                    ? advanceHints(table, routed.get(), hintShares, work, length)
+                    : frozenHints(table, routed.get(), hintShares, length);
             work.forEach(
                     (node, ofNode) -> addWork(table, node, delivered.getOrDefault(node.id(), 0.0), ofNode, length));
         }
@@ -456,8 +546,8 @@ public final class BackgroundTraffic implements NetworkObserver {
                         state.schema(),
                         serving,
                         responding(state, serving, joining),
-                        slow(serving),
-                        partitions));
+                        routed.map(Topology::serving).equals(Optional.of(serving)) ? measuredSlow : slow(serving),
+                        linkChanges));
     }
 
     /** Returns the nodes that get writes. A replacement at the same address stays down while it streams. */
@@ -497,16 +587,20 @@ public final class BackgroundTraffic implements NetworkObserver {
                     .keyspace(table.id().keyspace())
                     .orElseThrow()
                     .keyspace();
+            var placement = new TrafficRouter.Placement(topology.view(), keyspace, topology.slow());
+            var router = routerOf(table.id())
+                    .filter(known -> known.placement().equals(placement))
+                    .orElseGet(
+                            () -> new TrafficRouter(placement, table.traffic().level(), settings));
+            routers.put(table.id(), router);
             shares.put(
                     table.id(),
                     new TrafficShares(
                             table.traffic(),
                             elapsed(),
-                            topology.view(),
-                            keyspace,
+                            router,
                             topology.serving(),
                             nodes,
-                            topology.slow(),
                             (from, to) -> reaches(topology, from, to)));
         }
         commonRate = tables.stream()
@@ -515,22 +609,31 @@ public final class BackgroundTraffic implements NetworkObserver {
     }
 
     /**
-     * Returns the share of its hints that each node can receive in some seconds. Cassandra divides the throttle among the
-     * senders ({@code HintsDispatchExecutor}), so it limits each receiver.
+     * Returns the share of its hints that each node can receive in some seconds. Cassandra divides the throttle among all
+     * peers ({@code HintsDispatchExecutor}), so a receiver gets all of it only if all its peers have hints.
      */
     private Map<NodeId, Double> hintShares(Topology topology, long length) {
         var hintShares = new TreeMap<NodeId, Double>();
+        var senders = new HashMap<NodeId, Set<NodeId>>();
         for (var table : tables) {
             writesOf(table)
                     .hints()
-                    .forEach((node, hints) -> hints.forEachHolder((holder, count) -> hintShares.merge(
-                            node, reaches(topology, holder, node) ? count * entryBytes(table) : 0, Double::sum)));
+                    .forEach((node, hints) -> hints.forEachHolder((holder, count) -> {
+                        if (reaches(topology, holder, node)) {
+                            hintShares.merge(node, count * entryBytes(table), Double::sum);
+                            senders.computeIfAbsent(node, any -> new HashSet<>())
+                                    .add(holder);
+                        }
+                    }));
         }
+        int peers = Math.max(1, topology.view().ring().nodes().size() - 1);
         double throttle = topology.serving().stream()
                 .mapToDouble(node -> orUnlimited(hintSettings(ring.node(node)).bytesPerSecond()))
                 .average()
                 .orElseThrow();
-        hintShares.replaceAll((node, bytes) -> Math.min(1, throttle * length / bytes));
+        hintShares.replaceAll((node, bytes) -> shedShares.containsKey(node)
+                ? 0
+                : Math.min(1, throttle * requireNonNull(senders.get(node)).size() / peers * length / bytes));
         return hintShares;
     }
 
@@ -563,7 +666,12 @@ public final class BackgroundTraffic implements NetworkObserver {
             delivered.put(node, count / length);
             isDeliveringHints |= count > 0;
         });
-        writesOf(table).add(sharesOf(table), length, node -> hintSettings(node).window());
+        writesOf(table)
+                .add(
+                        sharesOf(table),
+                        length,
+                        shedShares,
+                        node -> hintSettings(node).window());
         hints.values()
                 .forEach(backlog -> backlog.forEachHolder((node, count) -> growth.merge(node, count, Double::sum)));
         growth.forEach((node, count) -> {
@@ -575,9 +683,25 @@ public final class BackgroundTraffic implements NetworkObserver {
         return delivered;
     }
 
+    /** Returns the hints per second that each node would still be receiving, if the data were not frozen. */
+    private Map<NodeId, Double> frozenHints(
+            RingDesign.Table table, Topology topology, Map<NodeId, Double> hintShares, long length) {
+        var delivered = new TreeMap<NodeId, Double>();
+        writesOf(table)
+                .hints()
+                .forEach((node, backlog) -> backlog.forEachHolder((holder, count) -> {
+                    double sharePerSecond = hintShares.getOrDefault(node, 0.0) / length;
+                    if (reaches(topology, holder, node) && sharePerSecond * (seconds - frozenAt) <= 1) {
+                        delivered.merge(node, count * sharePerSecond, Double::sum);
+                    }
+                }));
+        return delivered;
+    }
+
     private boolean reaches(Topology topology, NodeId from, NodeId to) {
         return topology.responding().contains(from)
                 && topology.responding().contains(to)
+                && !markedDownBy(from).contains(to)
                 && !ring.network().isCut(from, to)
                 && !ring.network().isCut(to, from);
     }

@@ -27,6 +27,7 @@ final class RewriteSteps implements RewritePacer {
     private final RunningNode node;
     private final Capacity throttle = new Capacity(now -> 1);
     private PacedSteps.@Nullable Step step;
+    private double totalOverlap;
 
     RewriteSteps(RunningRing ring, RunningNode node) {
         this.ring = ring;
@@ -52,6 +53,13 @@ final class RewriteSteps implements RewritePacer {
                         new Use(throttle, nanosPerByte(threads, settings)),
                         disk.use(now, diskNanos),
                         node.cpu().queue().use(now, cpuNanosPerByte()));
+            }
+
+            @Override
+            public void onRate(PacedSteps.Step running, double rate) {
+                if (rate != running.rate()) {
+                    ring.beforeWork(node);
+                }
             }
 
             @Override
@@ -88,18 +96,26 @@ final class RewriteSteps implements RewritePacer {
     /** Without background traffic, a real read pays for the table with the largest backlog. */
     @Override
     public void onBacklogChanged() {
+        double overlap = 0;
+        double total = 0;
+        for (var table : ring.design().tables()) {
+            double ofTable = node.sizedDisk().backlog(table.id()).overlap();
+            overlap = Math.max(overlap, ofTable);
+            total += ofTable;
+        }
+        if (ring.traffic().isActive() && total != totalOverlap) {
+            // A flush of the traffic itself may be the caller.
+            ring.simulation().events().schedule(0, ring.traffic()::onLoadChanged);
+        }
+        totalOverlap = total;
         if (!ring.traffic().isActive()) {
-            double overlap = 0;
-            for (var table : ring.design().tables()) {
-                overlap = Math.max(overlap, node.sizedDisk().backlog(table.id()).overlap());
-            }
             int fanOut = ring.settings().engine().compaction().strategy().minThreshold();
             node.setSSTablesPerRead(CompactionBacklog.sstablesPerRead(overlap, fanOut));
         }
     }
 
-    /** Ends the running step, if any, with the bytes that it has copied. */
-    void end() {
+    @Override
+    public void end() {
         if (step != null) {
             step.endAfter(0);
             ring.pacer().steps().updateSoon();

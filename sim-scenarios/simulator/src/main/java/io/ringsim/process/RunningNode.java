@@ -25,6 +25,7 @@ import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Decommission;
 import io.ringsim.operation.Replace;
 import io.ringsim.operation.Request;
+import io.ringsim.resource.QueueDelay;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.NodeSet;
@@ -446,7 +447,7 @@ public final class RunningNode implements NodeInspector {
         return id.toString();
     }
 
-    NodeCpu cpu() {
+    public NodeCpu cpu() {
         return cpu;
     }
 
@@ -462,6 +463,7 @@ public final class RunningNode implements NodeInspector {
             return Behaviors.intercept(() -> holder, store);
         });
         return cpu.running(quiet, command -> {
+            ring.beforeWork(this);
             if (command instanceof Maintenance.SetAside setAside) {
                 oldCopies.add(ring.now(), setAside);
             }
@@ -514,6 +516,22 @@ public final class RunningNode implements NodeInspector {
             case NETWORK_IN -> ring.network().demandNanos(id, false);
             case NETWORK_OUT -> ring.network().demandNanos(id, true);
         };
+    }
+
+    /** Returns the distribution of the wait of a request that reaches a resource now. */
+    public QueueDelay delay(NodeResource resource) {
+        long now = ring.simulation().clock().nanos();
+        return switch (resource) {
+            case CPU -> cpu.queue().delay(now);
+            case DISK -> sizedDisk().queue().resource().delay(now);
+            case NETWORK_IN -> ring.network().delay(id, false);
+            case NETWORK_OUT -> ring.network().delay(id, true);
+        };
+    }
+
+    /** Returns whether the node's process marks a peer UP. */
+    public boolean marksUp(NodeId peer) {
+        return peersUp.contains(peer);
     }
 
     @Override

@@ -116,6 +116,7 @@ public final class RunningRing implements RingInspector, AutoCloseable {
     private final Map<Latency, LatencySampler> requestTimes = new HashMap<>();
     private BiFunction<NodeId, Location, RingSettings> overrides;
     private Consumer<RunningNode> onEntered = node -> {};
+    private Consumer<NodeInspector> workObserver = node -> {};
     private IntConsumer onMembersStarted = count -> {};
     private BiFunction<NodeId, Node.Command, Node.Command> commandTap = (node, command) -> command;
     private Set<Shortcut> shortcuts = EnumSet.of(Shortcut.LARGE_STEPS);
@@ -217,6 +218,15 @@ public final class RunningRing implements RingInspector, AutoCloseable {
      */
     public void observeStart(IntConsumer observer) {
         onMembersStarted = observer;
+    }
+
+    /** Sets the observer that is called before a node takes on new work, or a stream or compaction changes its rate. */
+    public void observeWork(Consumer<NodeInspector> observer) {
+        workObserver = observer;
+    }
+
+    void beforeWork(RunningNode node) {
+        workObserver.accept(node);
     }
 
     void onMemberStarted() {

@@ -21,6 +21,7 @@ public final class SteadyState {
 
     private final Supplier<Duration> clock;
     private final List<Runnable> listeners = new ArrayList<>();
+    private final List<Runnable> changeListeners = new ArrayList<>();
     private Duration changedAt = Duration.ZERO;
 
     SteadyState(Supplier<Duration> clock) {
@@ -51,6 +52,7 @@ public final class SteadyState {
     public void end() {
         boolean wasSteady = !length().isZero();
         changedAt = clock.get();
+        changeListeners.forEach(Runnable::run);
         if (wasSteady) {
             listeners.forEach(Runnable::run);
         }
@@ -59,5 +61,10 @@ public final class SteadyState {
     /** Adds a listener for the end of each steady state. It must not run the simulation. */
     public void onEnd(Runnable listener) {
         listeners.add(listener);
+    }
+
+    /** Adds a listener for every change, also outside a steady state. It must not run the simulation. */
+    public void onChange(Runnable listener) {
+        changeListeners.add(listener);
     }
 }

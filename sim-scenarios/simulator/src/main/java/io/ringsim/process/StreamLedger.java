@@ -134,22 +134,6 @@ public final class StreamLedger {
                 .toList();
     }
 
-    /** Returns the bytes that the node sent in all completed and failed sessions. */
-    public long bytesOut(NodeId node) {
-        return entries.stream()
-                .filter(entry -> entry.node().equals(node))
-                .mapToLong(entry -> entry.result().bytesSent())
-                .sum();
-    }
-
-    /** Returns the bytes that the node received in all completed and failed sessions. */
-    public long bytesIn(NodeId node) {
-        return entries.stream()
-                .filter(entry -> entry.node().equals(node))
-                .mapToLong(entry -> entry.result().bytesReceived())
-                .sum();
-    }
-
     /** Returns the reports of each session that did not fail, and that no end of a process has interrupted. */
     public SortedMap<String, List<Entry>> completedSessions() {
         var ends = new TreeMap<String, List<Entry>>();

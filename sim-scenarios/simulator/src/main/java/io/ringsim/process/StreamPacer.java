@@ -187,6 +187,10 @@ final class StreamPacer implements Pacer {
             if (waitsForLink || next > rate * RATE_CHANGE || next < rate / RATE_CHANGE) {
                 running.endAfter(0);
             }
+            if (Math.max(next, rate) > FASTER * Math.min(next, rate)) {
+                ring.beforeWork(sender);
+                ring.beforeWork(receiver);
+            }
             rate = next;
             if (onReady != null) {
                 scheduleReady(running);

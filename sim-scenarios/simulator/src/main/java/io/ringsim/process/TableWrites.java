@@ -8,6 +8,7 @@ import io.ringsim.storage.SizedData;
 import io.ringsim.storage.WriteTimes;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -37,6 +38,9 @@ final class TableWrites {
     private long flushesOfRouting;
     private final Set<NodeId> withoutSpace = new HashSet<>();
 
+    /** For each overloaded node, the part of {@link #unflushed} that it has shed. */
+    private final Map<NodeId, Double> shed = new HashMap<>();
+
     TableWrites(RunningRing ring, RingDesign.Table table) {
         this.ring = ring;
         this.table = table;
@@ -65,22 +69,36 @@ final class TableWrites {
         version++;
     }
 
-    /** Counts the writes of some seconds, and stores their hints. */
-    void add(TrafficShares shares, long seconds, Function<RunningNode, Duration> hintWindow) {
-        unflushed += table.shape()
+    /**
+     * Counts the writes of some seconds, and stores their hints.
+     *
+     * @param shedShares the share of its writes that each overloaded node sheds
+     */
+    void add(
+            TrafficShares shares,
+            long seconds,
+            Map<NodeId, Double> shedShares,
+            Function<RunningNode, Duration> hintWindow) {
+        double bytes = table.shape()
                 .compressed(shares.writeRate() * seconds * table.traffic().rowBytes());
+        unflushed += bytes;
+        shedShares.forEach((node, share) -> shed.merge(node, share * bytes, Double::sum));
         var down = new HashSet<NodeId>();
         shares.routes().forEach((route, coordinators) -> {
-            for (var replica : route.unreachable()) {
-                if (!shares.of(replica).ranges.isEmpty() && ring.node(replica).mode() != Mode.DECOMMISSIONED) {
-                    down.add(replica);
-                    var backlog = hints.computeIfAbsent(replica, any -> new HintBacklog());
-                    double rate = shares.writesOfCoordinator(route, replica);
-                    coordinators.stream()
-                            .map(ring::node)
-                            .forEach(node -> backlog.miss(node, rate, seconds, hintWindow.apply(node)));
-                }
-            }
+            var missedShares = new TreeMap<>(shedShares);
+            route.unreachable().forEach(replica -> missedShares.put(replica, 1.0));
+            missedShares
+                    .keySet()
+                    .removeIf(node ->
+                            shares.of(node).ranges.isEmpty() || ring.node(node).mode() == Mode.DECOMMISSIONED);
+            route.unreachable().stream().filter(missedShares::containsKey).forEach(down::add);
+            missedShares.forEach((replica, share) -> {
+                var backlog = hints.computeIfAbsent(replica, any -> new HintBacklog());
+                double rate = share * shares.writesOfCoordinator(route, replica);
+                coordinators.stream()
+                        .map(ring::node)
+                        .forEach(node -> backlog.miss(node, rate, seconds, hintWindow.apply(node)));
+            });
         });
         hints.forEach((replica, backlog) -> backlog.pass(seconds, down.contains(replica)));
     }
@@ -93,6 +111,7 @@ final class TableWrites {
     void flush(TrafficShares shares, Consumer<NodeId> onFull) {
         long bytes = (long) unflushed;
         var all = SizedData.of(shares.wholeRing(), WriteTimes.between(writeTime, writeTime + bytes), bytes);
+
         writeTime += bytes;
         unflushed -= bytes;
         // At a low rate, a replica lacks a whole row only after several flushes.
@@ -108,7 +127,8 @@ final class TableWrites {
         }
         byRoute.values().forEach(data -> accepted = accepted.plus(data));
         for (var node : ring.nodes()) {
-            var data = arrivalsOf(node.id(), shares.of(node.id()).ranges, byRoute);
+            double shedShare = Math.min(1, shed.getOrDefault(node.id(), 0.0) / Math.max(1, bytes));
+            var data = arrivalsOf(node.id(), shares.of(node.id()).ranges, byRoute, shedShare);
             var disk = node.sizedDisk();
             long free = disk.faults().isReadOnly() ? 0 : disk.free();
             if (data.bytes() > free) {
@@ -121,13 +141,19 @@ final class TableWrites {
             }
             disk.write(table.id(), data);
         }
+        shed.clear();
     }
 
-    private SizedData arrivalsOf(NodeId node, Coverage ranges, Map<TrafficShares.Route, SizedData> byRoute) {
+    private SizedData arrivalsOf(
+            NodeId node, Coverage ranges, Map<TrafficShares.Route, SizedData> byRoute, double shedShare) {
         var received = new ArrayList<SizedData>();
         var missed = new ArrayList<SizedData>();
         byRoute.forEach(
                 (route, data) -> (route.unreachable().contains(node) ? missed : received).add(data.within(ranges)));
+        if (shedShare > 0) {
+            received.forEach(data -> missed.add(data.first(shedShare)));
+            received.replaceAll(data -> data.minus(data.first(shedShare)));
+        }
         if (hints.containsKey(node)) {
             var delivered = hints.get(node).flush(SizedData.union(missed));
             version += !delivered.isEmpty() && hints.get(node).data().isEmpty() ? 1 : 0;

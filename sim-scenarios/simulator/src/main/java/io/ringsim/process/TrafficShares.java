@@ -1,26 +1,23 @@
 package io.ringsim.process;
 
-import io.ringsim.coordinator.RequestTargets;
-import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
-import io.ringsim.ring.NaiveReplicas;
 import io.ringsim.ring.NodeId;
-import io.ringsim.ring.Proximity;
-import io.ringsim.ring.RingView;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.setup.TableTraffic;
 import io.ringsim.storage.Coverage;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 
 /** The distribution of one table's background traffic over the nodes, for one state of the ring. */
 final class TrafficShares {
@@ -70,87 +67,68 @@ final class TrafficShares {
      * @param time the time since the traffic started
      * @param serving the nodes that accept clients
      * @param nodes all nodes
-     * @param slow the replicas that get reads only if no other replica of their datacenter can serve them
      * @param reaches whether a coordinator gets responses from a replica
      */
     TrafficShares(
             TableTraffic traffic,
             Duration time,
-            RingView view,
-            Keyspace keyspace,
+            TrafficRouter router,
             List<NodeId> serving,
             List<NodeId> nodes,
-            List<NodeId> slow,
             BiPredicate<NodeId, NodeId> reaches) {
         readRate = traffic.reads().at(time);
         writeRate = traffic.writes().at(time);
-        Proximity proximity = slow.isEmpty()
-                ? Proximity.BY_LOCATION
-                : (from, peers, locations) -> {
-                    var sorted = new ArrayList<>(Proximity.BY_LOCATION.sorted(from, peers, locations));
-                    sorted.sort(Comparator.comparing((NodeId peer) -> !locations
-                                    .apply(peer)
-                                    .datacenter()
-                                    .equals(locations.apply(from).datacenter()))
-                            .thenComparing(slow::contains));
-                    return sorted;
-                };
-        var ranges = ranges(view);
+        wholeRing = router.wholeRing();
         var owned = new TreeMap<NodeId, List<TokenRange>>();
-        for (var range : ranges) {
-            view.writeTargets(keyspace.replication(), range.right())
+        for (var segment : router.segments()) {
+            segment.replicas()
                     .forEach(node -> owned.computeIfAbsent(node, any -> new ArrayList<>())
-                            .add(range));
+                            .addAll(segment.ranges()));
         }
-        var datacenters = new TreeSet<String>();
-        owned.forEach((node, own) -> {
-            of(node).ranges = Coverage.of(own);
-            datacenters.add(view.location(node).datacenter());
-        });
-        var coordinators = serving.stream()
-                .filter(node -> view.ring().isMember(node)
-                        && datacenters.contains(view.location(node).datacenter()))
-                .toList();
+        owned.forEach((node, own) -> of(node).ranges = Coverage.of(own));
         var groups = new LinkedHashMap<Group, NavigableSet<NodeId>>();
-        for (var node : coordinators) {
-            var unreachable =
-                    nodes.stream().filter(peer -> !reaches.test(node, peer)).toList();
-            groups.computeIfAbsent(new Group(view.location(node), unreachable), any -> new TreeSet<>())
-                    .add(node);
-        }
-        wholeRing = Coverage.of(ranges);
-        coordinatorCount = coordinators.size();
-        double whole = wholeRing.width().doubleValue() * coordinators.size();
-        for (var entry : groups.entrySet()) {
-            var group = entry.getValue();
-            var unavailable = new ArrayList<TokenRange>();
-            var coordinating = new Share();
-            for (var range : ranges) {
-                double weight = Coverage.of(List.of(range)).width().doubleValue() / whole;
-                representatives(group, view.writeTargets(keyspace.replication(), range.right()))
-                        .forEach((node, count) -> {
-                            var targets = RequestTargets.of(
-                                    view,
-                                    keyspace,
-                                    range.right(),
-                                    traffic.level(),
-                                    node,
-                                    proximity,
-                                    peer -> reaches.test(node, peer));
-                            add(targets, node, coordinating, readRate * weight * count, writeRate * weight * count);
-                            if (targets.written().isEmpty()) {
-                                unavailable.add(range);
-                            }
-                        });
-            }
-            var route = new Route(wholeRing.minus(Coverage.of(unavailable)), entry.getKey().unreachable);
-            routes.computeIfAbsent(route, any -> new ArrayList<>()).addAll(group);
-            for (var node : group) {
-                of(node).rowsSent += coordinating.rowsSent / group.size();
-                of(node).rowsReceived += coordinating.rowsReceived / group.size();
+        for (var node : serving) {
+            if (router.canCoordinate(node)) {
+                var unreachable =
+                        nodes.stream().filter(peer -> !reaches.test(node, peer)).toList();
+                groups.computeIfAbsent(
+                                new Group(router.placement().view().location(node), unreachable),
+                                any -> new TreeSet<>())
+                        .add(node);
             }
         }
+        // Clients retry on another coordinator, so one that can serve nothing passes its requests on.
+        groups.values()
+                .removeIf(group -> router.segments().stream()
+                        .allMatch(segment -> router.plan(
+                                        false, segment, group.first(), peer -> reaches.test(group.first(), peer))
+                                .contacts()
+                                .isEmpty()));
+        coordinatorCount = groups.values().stream().mapToInt(Set::size).sum();
+        groups.forEach((group, members) -> distribute(router, members, group.unreachable));
         commonRate = meanOfPairs();
+    }
+
+    private void distribute(TrafficRouter router, NavigableSet<NodeId> group, List<NodeId> unreachable) {
+        Predicate<NodeId> isAlive = Predicate.not(new HashSet<>(unreachable)::contains);
+        var unavailable = new ArrayList<TokenRange>();
+        var coordinating = new Share();
+        for (var segment : router.segments()) {
+            segment.representatives(group).forEach((node, count) -> {
+                var read = router.plan(false, segment, node, isAlive).contacts();
+                var written = router.plan(true, segment, node, isAlive).contacts();
+                add(read, written, node, coordinating, segment.share() * count / coordinatorCount);
+                if (written.isEmpty()) {
+                    unavailable.addAll(segment.ranges());
+                }
+            });
+        }
+        var route = new Route(wholeRing.minus(Coverage.of(unavailable)), unreachable);
+        routes.computeIfAbsent(route, any -> new ArrayList<>()).addAll(group);
+        for (var node : group) {
+            of(node).rowsSent += coordinating.rowsSent / group.size();
+            of(node).rowsReceived += coordinating.rowsReceived / group.size();
+        }
     }
 
     Share of(NodeId node) {
@@ -203,34 +181,25 @@ final class TrafficShares {
         return sum == 0 ? 0 : squares / sum;
     }
 
-    /** Returns the replicas in a group and one other node of it, each with the number of nodes that it stands for. */
-    private static Map<NodeId, Integer> representatives(NavigableSet<NodeId> group, List<NodeId> replicas) {
-        var counts = new LinkedHashMap<NodeId, Integer>();
-        replicas.stream().filter(group::contains).forEach(node -> counts.put(node, 1));
-        group.stream()
-                .filter(node -> !replicas.contains(node))
-                .findFirst()
-                .ifPresent(node -> counts.put(node, group.size() - counts.size()));
-        return counts;
-    }
-
-    private void add(RequestTargets targets, NodeId coordinator, Share coordinating, double reads, double writes) {
-        for (var replica : targets.read()) {
+    private void add(List<NodeId> read, List<NodeId> written, NodeId coordinator, Share coordinating, double share) {
+        double reads = readRate * share;
+        double writes = writeRate * share;
+        for (var replica : read) {
             of(replica).reads += reads;
             if (!replica.equals(coordinator)) {
                 of(replica).rowsSent += reads;
                 coordinating.rowsReceived += reads;
             }
         }
-        for (var replica : targets.written()) {
+        for (var replica : written) {
             of(replica).writes += writes;
             if (!replica.equals(coordinator)) {
                 of(replica).rowsReceived += writes;
                 coordinating.rowsSent += writes;
             }
         }
-        addPairs(targets.read(), reads);
-        addPairs(targets.written(), writes);
+        addPairs(read, reads);
+        addPairs(written, writes);
     }
 
     private void addPairs(List<NodeId> replicas, double rate) {
@@ -241,18 +210,5 @@ final class TrafficShares {
                 }
             }
         }
-    }
-
-    /** Splits the ring into ranges whose keys all have the same current and pending replicas. */
-    private static List<TokenRange> ranges(RingView view) {
-        var tokens = new TreeSet<>(view.ring().tokens());
-        NaiveReplicas.after(view).ifPresent(after -> tokens.addAll(after.tokens()));
-        var ranges = new ArrayList<TokenRange>();
-        var left = tokens.last();
-        for (var token : tokens) {
-            ranges.add(new TokenRange(left, token));
-            left = token;
-        }
-        return ranges;
     }
 }

@@ -5,15 +5,19 @@ import io.ringsim.history.Deviation;
 import io.ringsim.history.Limit;
 import io.ringsim.history.Overload;
 import io.ringsim.history.RunResult;
+import io.ringsim.history.RunResult.ExpectationRun;
 import io.ringsim.history.RunResult.OperationRun;
 import io.ringsim.history.RunText;
 import io.ringsim.history.UnderReplication;
 import io.ringsim.host.Profile;
+import io.ringsim.metric.Bound;
 import io.ringsim.metric.MetricTable;
 import io.ringsim.metric.Period;
 import io.ringsim.metric.RequestGroup;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Impact;
+import io.ringsim.verdict.CheckResult;
+import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
 import io.ringsim.verdict.Warning;
 import java.time.Duration;
@@ -30,7 +34,7 @@ import java.util.stream.Collectors;
 
 /**
  * The lines with which the terminal and the report open: what a run took, what limited it, and whether it was safe.
- * With the verdict, they are at most ten.
+ * With the verdict, they are at most ten. The brief form has only those that need attention, beside the {@link PhaseTable}.
  */
 public final class Answer {
     /** One line. A warning does not fail the run. */
@@ -63,6 +67,88 @@ public final class Answer {
         return run.metrics().isEmpty() ? List.of() : new Answer(run).lines();
     }
 
+    /** Returns the duration, its main limit, and the lines that report trouble. */
+    public static List<Line> brief(RunResult run) {
+        var lines = new ArrayList<Line>(run.metrics().isEmpty() ? List.of() : new Answer(run).briefLines());
+        var skipped = run.invariants().stream()
+                .filter(check -> check.status() == CheckResult.Status.SKIPPED)
+                .map(RunResult.InvariantRun::name)
+                .toList();
+        if (run.invariants().isEmpty() && run.isPartial()) {
+            lines.add(new Line("Not checked", "all invariants", false));
+        } else if (!skipped.isEmpty()) {
+            lines.add(new Line(
+                    "Not checked",
+                    skipped.size() == 1 ? skipped.get(0) : skipped.size() + " invariants; --verbose lists them",
+                    false));
+        }
+        return lines;
+    }
+
+    private List<Line> briefLines() {
+        var lines = new ArrayList<Line>();
+        lines.add(new Line(
+                "Duration", duration() + (value("streamed") > 0 ? "; " + format("streamed") + " moved" : ""), false));
+        slowest(run).ifPresent(operation -> {
+            boolean hasOtherKinds = run.operations().stream()
+                    .anyMatch(other -> !other.operation().equals(operation.operation()));
+            lines.add(new Line(
+                    "Limited by", (hasOtherKinds ? operation.operation() + ": " : "") + limits(operation, run), false));
+        });
+        var risk = risk();
+        lines().stream()
+                .filter(line -> line.isWarning || (run.risk().isPresent() && line.equals(risk)))
+                .forEach(lines::add);
+        if (!run.deviations().isEmpty()) {
+            lines.add(new Line("Timeline", deviations(), false));
+        }
+        return lines;
+    }
+
+    private static List<OperationRun> limited(RunResult run) {
+        return run.operations().stream()
+                .filter(operation -> !operation.limits().isEmpty())
+                .filter(operation -> isCompleted(operation) || operation.outcome() == Expectation.Outcome.UNFINISHED)
+                .toList();
+    }
+
+    /** Returns the longest operation of the kind that took the most time, among those that have a limit. */
+    public static Optional<OperationRun> slowest(RunResult run) {
+        return grouped(limited(run), OperationRun::operation).values().stream()
+                .max(Comparator.comparingLong(ofKind ->
+                        ofKind.stream().mapToLong(one -> length(one).toNanos()).sum()))
+                .map(ofKind -> Collections.max(ofKind, Comparator.comparing(Answer::length)));
+    }
+
+    /** Returns the expectations in an operator's words. Those that several nodes have met, as for {@code node: all}, share an entry. */
+    public static List<ExpectationRun> expectations(RunResult run) {
+        var nodes = run.nodes().stream().map(node -> node.node().value()).collect(Collectors.toSet());
+        Function<ExpectationRun, String> withoutNode = one -> {
+            var words = one.name().split(" ", 2);
+            return one.passed() && nodes.contains(words[0]) ? words[1] : one.name();
+        };
+        var shown = new ArrayList<ExpectationRun>();
+        grouped(run.expectations().stream().distinct().toList(), withoutNode).forEach((claim, same) -> {
+            if (same.size() > NAMED_MAX) {
+                shown.add(new ExpectationRun("each of " + same.size() + " nodes " + claim, true, "", Optional.empty()));
+            } else {
+                same.forEach(one -> shown.add(inPlainWords(one, run)));
+            }
+        });
+        return shown;
+    }
+
+    private static ExpectationRun inPlainWords(ExpectationRun one, RunResult run) {
+        return new ExpectationRun(
+                run.boundOf(one).map(Bound::title).orElse(one.name()),
+                one.status(),
+                one.passed(),
+                one.evidence().map(Violation::headline).orElse(one.detail()),
+                one.decided(),
+                one.evidence(),
+                one.missed());
+    }
+
     /** Returns the warnings that neither the run's first line, nor these lines, nor the validation have already shown. */
     public static List<Warning> otherWarnings(RunResult run) {
         var longest = run.overloads().stream()
@@ -71,6 +157,7 @@ public final class Answer {
         return run.warnings().stream()
                 .filter(warning -> switch (warning.kind()) {
                     case LOST_WRITES, MINORITY_WRITES, FULL_DISK, IDLE_PLUGIN -> false;
+                    case FAILED_REQUESTS -> run.worstMinute().isEmpty();
                     case OVERLOAD -> !longest.equals(Optional.of(warning.subject()));
                     default -> true;
                 })
@@ -107,7 +194,8 @@ public final class Answer {
         if (!run.deviations().isEmpty()) {
             lines.add(new Line("Timeline", deviations(), false));
         }
-        lines.addAll(limitsAt, limits(LINES_MAX - lines.size()));
+        lines.addAll(limitsAt, limits(Math.max(1, LINES_MAX - lines.size())));
+
         return lines;
     }
 
@@ -188,12 +276,8 @@ public final class Answer {
 
     /** Returns a line for each kind of operation and of limit, the longest first. The longest operation stands for its line. */
     private List<Line> limits(int linesMax) {
-        var limited = run.operations().stream()
-                .filter(operation -> !operation.limits().isEmpty())
-                .filter(operation -> isCompleted(operation) || operation.outcome() == Expectation.Outcome.UNFINISHED)
-                .toList();
         var groups = new ArrayList<>(grouped(
-                        limited,
+                        limited(run),
                         one -> List.of(one.operation(), one.limits().get(0).kind()))
                 .values());
         groups.sort(Comparator.comparingLong(

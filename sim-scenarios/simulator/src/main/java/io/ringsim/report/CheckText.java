@@ -51,7 +51,7 @@ public final class CheckText {
     }
 
     /** Returns one line that counts the checks by status, names the skipped ones, and counts tolerated anomalies. */
-    public static String summary(RunResult run, boolean countsInapplicable) {
+    public static String summary(RunResult run) {
         long met = run.expectations().stream().filter(ExpectationRun::passed).count();
         long failed = run.expectations().stream()
                         .filter(ExpectationRun::failsRun)
@@ -81,7 +81,7 @@ public final class CheckText {
                 parts,
                 skipped.size(),
                 skipped.size() > NAMED_MAX ? "skipped" : "skipped (" + String.join("; ", skipped) + ")");
-        add(parts, countsInapplicable ? with(run, Status.NOT_APPLICABLE).size() : 0, "not applicable");
+        add(parts, with(run, Status.NOT_APPLICABLE).size(), "not applicable");
         add(parts, tolerated, tolerated == 1 ? "anomaly tolerated" : "anomalies tolerated");
         return String.join(", ", parts);
     }

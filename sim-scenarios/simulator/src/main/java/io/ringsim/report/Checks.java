@@ -38,7 +38,7 @@ public final class Checks {
             return List.of(HtmlParts.paragraph("The run has no checks."));
         }
         var tables = new ArrayList<Element>();
-        tables.add(HtmlParts.paragraph(CheckText.summary(run, true)));
+        tables.add(HtmlParts.paragraph(CheckText.summary(run)));
         var notable = rows.stream().filter(Row::isNotable).toList();
         var others = rows.stream().filter(row -> !row.isNotable()).toList();
         if (!notable.isEmpty()) {

@@ -3,10 +3,11 @@ package io.ringsim.report;
 import static io.ringsim.report.Markup.element;
 
 import io.ringsim.data.Amounts;
-import io.ringsim.history.RunEvent;
 import io.ringsim.history.RunResult;
 import io.ringsim.report.Markup.Element;
 import io.ringsim.verdict.Violation;
+import io.ringsim.verdict.Warning;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -45,36 +46,38 @@ final class Headline {
                                 "Virtual time",
                                 element("dd").with("id", "length").text(Amounts.duration(run.virtualTime()))))
                         .add(fact("Streamed", element("dd").with("id", "moved").text(Amounts.bytes(moved)))))
-                .add(answer(run))
-                .add(background(stored));
+                .add(element("div", "glance").add(glance(run)))
+                .add(answer(Answer.brief(run), Answer.otherWarnings(run)));
     }
 
-    private static Element answer(RunResult run) {
+    private static List<Element> glance(RunResult run) {
+        var expectations = DataTable.of(Answer.expectations(run))
+                .text("Expectation", RunResult.ExpectationRun::name)
+                .text("Result", one -> one.status().toString())
+                .html((one, text) -> HtmlParts.verdictCell(one.passed(), text))
+                .text("Value", RunResult.ExpectationRun::detail);
+        var phases = PhaseTable.of(run);
+        var tables = new ArrayList<Element>();
+        if (!run.expectations().isEmpty()) {
+            tables.add(HtmlTable.of("Expectations", expectations));
+        }
+        if (!phases.rows().isEmpty()) {
+            tables.add(HtmlTable.of("Before, during and after the change", phases));
+        }
+        return tables;
+    }
+
+    static Element answer(List<Answer.Line> lines, List<Warning> warnings) {
         var list = element("dl", "answer");
-        for (var line : Answer.of(run)) {
+        for (var line : lines) {
             var text = element("dd", line.isWarning() ? "warning" : "")
                     .text((line.isWarning() ? "Warning: " : "") + line.text());
             list = list.add(element("dt").text(line.label()), text);
         }
-        for (var warning : Answer.otherWarnings(run)) {
+        for (var warning : warnings) {
             list = list.add(element("dt").text("Risk"), element("dd", "warning").text(warning.toString()));
         }
         return list;
-    }
-
-    private static List<Element> background(StoredRun stored) {
-        var rates = stored.recording().background().stream()
-                .mapToDouble(RunEvent.BackgroundRate::perSecond)
-                .filter(rate -> rate > 0)
-                .summaryStatistics();
-        if (rates.getCount() == 0) {
-            return List.of();
-        }
-        double peak = rates.getMax();
-        return List.of(element("p", "clients")
-                .text("Background traffic: " + (rates.getMin() < peak ? "up to " : "")
-                        + (peak < 100 ? Amounts.decimal(peak, 2) : Amounts.count(Math.round(peak)))
-                        + " requests per second, which load the nodes; their latencies and errors are not measured."));
     }
 
     private static Element scenarioSummary(StoredRun stored) {

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The self-contained HTML report of a run: the verdict, then the player, then the tables. The same facts are available
+ * The self-contained HTML report of a run: the verdict, the charts of its bounds, the player, then the tables. The same facts are available
  * without JavaScript, in print and to a screen reader.
  */
 final class HtmlReport {
@@ -88,7 +88,10 @@ final class HtmlReport {
         sections.add(collapsible("streams", "Streams", List.of(StreamTable.html(run))));
         sections.add(collapsible("network", "Network", List.of(TrafficTable.of(run.network()))));
         sections.add(collapsible("events", "Events", events()));
-        sections.add(collapsible("identity", "Run details", List.of(Headline.identity(stored))));
+        sections.add(collapsible(
+                "identity",
+                "Run details",
+                List.of(Headline.answer(Answer.of(run), List.of()), Headline.identity(stored))));
         var title = run.scenario() + ", seed " + run.seed() + ": " + RunJson.word(run.outcome());
         boolean hasPlayer = !nodes.isEmpty();
         var body = new ArrayList<Element>();

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The metrics of every node, averaged over intervals that all nodes share. A larger ring gets fewer intervals.
+ * The metrics of every node, as their highest values in intervals that all nodes share. A larger ring gets fewer intervals.
  *
  * @param edges the bounds of the intervals, in milliseconds
  * @param nodes for each node with an event, the values of each metric in each interval; the
@@ -66,12 +66,12 @@ record NodeGrid(List<Long> edges, SortedMap<String, List<List<Long>>> nodes) {
         byNode.forEach((node, own) -> nodes.put(
                 node,
                 IntStream.range(0, own.get(0).values().size())
-                        .mapToObj(metric -> means(own, metric, edges))
+                        .mapToObj(metric -> peaks(own, metric, edges))
                         .toList()));
         return new NodeGrid(edges, nodes);
     }
 
-    /** Merges short intervals up to the given width. A long interval keeps its start, so it does not dilute a burst before it. */
+    /** Merges short intervals up to the given width. A long interval keeps its start, so it does not prolong a burst before it. */
     private static List<Long> thin(List<Long> times, long width) {
         var kept = new ArrayList<Long>();
         for (int i = 0; i < times.size(); i++) {
@@ -86,21 +86,19 @@ record NodeGrid(List<Long> edges, SortedMap<String, List<List<Long>>> nodes) {
         return kept;
     }
 
-    private static List<Long> means(List<Sample> events, int metric, List<Long> edges) {
-        var means = new ArrayList<Long>();
+    private static List<Long> peaks(List<Sample> events, int metric, List<Long> edges) {
+        var peaks = new ArrayList<Long>();
         int next = 0;
         long value = 0;
         for (int i = 1; i < edges.size(); i++) {
-            long until = edges.get(i);
-            long length = until - edges.get(i - 1);
-            double area = (double) value * length;
-            while (next < events.size() && events.get(next).start() < until) {
+            long peak = value;
+            while (next < events.size() && events.get(next).start() < edges.get(i)) {
                 var event = events.get(next++);
-                area += (double) (event.values().get(metric) - value) * (until - event.start());
                 value = event.values().get(metric);
+                peak = event.start() <= edges.get(i - 1) ? value : Math.max(peak, value);
             }
-            means.add(Math.round(area / length));
+            peaks.add(peak);
         }
-        return means.stream().allMatch(mean -> mean == 0) ? List.of() : means;
+        return peaks.stream().allMatch(peak -> peak == 0) ? List.of() : peaks;
     }
 }

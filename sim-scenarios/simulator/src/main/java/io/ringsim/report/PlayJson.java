@@ -3,13 +3,13 @@ package io.ringsim.report;
 import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.ringsim.history.DiskUse;
 import io.ringsim.history.RunActivity;
 import io.ringsim.history.RunEvent;
 import io.ringsim.history.RunResult;
 import io.ringsim.history.RunResult.FaultRun;
 import io.ringsim.history.RunResult.NodeRun;
 import io.ringsim.history.RunResult.OperationRun;
+import io.ringsim.metric.Bound;
 import io.ringsim.metric.Metric;
 import io.ringsim.metric.MetricTable;
 import io.ringsim.metric.TimeSeries;
@@ -145,11 +145,12 @@ final class PlayJson {
             List<List<?>> gossip,
             List<List<?>> steps,
             List<PlayedClients> clients,
-            List<List<?>> background,
-            List<List<?>> thresholds,
+
             NodeGrid utilization,
             NodeGrid backlogs,
-            List<PlayedMetric> metrics) {}
+            List<PlayedMetric> metrics,
+            List<Bound> bounds,
+            List<List<?>> disks) {}
 
     /** A time series that has no chart of its own. A window without a value is empty. */
     record PlayedMetric(String title, Metric.Unit unit, long millis, List<Optional<Double>> values) {}
@@ -244,21 +245,17 @@ final class PlayJson {
                                 step.started().toMillis(),
                                 step.ended().toMillis())),
                 map(recording.clients(), PlayJson::played),
-                map(recording.background(), rate -> List.of(rate.at().toMillis(), rate.perSecond())),
-                thresholds(),
                 NodeGrid.ofUtilization(recording.utilization(), end),
                 NodeGrid.ofBacklogs(recording.backlogs(), end),
-                metrics());
+                metrics(),
+                run.bounds(),
+                map(series.disks(), row -> List.of(row.node(), row.millis(), row.capacity(), row.parts())));
     }
 
     /** Returns the series of the plug-ins, and the built-in ones that were not always zero. */
     private List<PlayedMetric> metrics() {
-        boolean hasCapacity = run.fullestDisk().flatMap(DiskUse::capacity).isPresent();
-        var columns = List.of(
-                hasCapacity ? "disk_used.peak_percent" : "disk_used.peak_bytes",
-                "missing_replicas.peak",
-                "credit_wait_s",
-                "clients.stale_reads");
+        var columns = List.of("missing_replicas.peak", "credit_wait_s", "clients.stale_reads");
+
         var charted = new ArrayList<Metric>();
         for (var column : columns) {
             if (run.metrics().getOrDefault(column, 0.0) > 0) {
@@ -476,16 +473,6 @@ final class PlayJson {
                         failed.decided().orElseThrow().toMillis(),
                         failed.name(),
                         failed.evidence().map(Violation::headline).orElse(failed.detail())))
-                .toList();
-    }
-
-    /** Returns the name of each missed threshold and, for a latency, the limit. */
-    private List<List<?>> thresholds() {
-        return run.expectations().stream()
-                .<List<?>>flatMap(failed -> failed.missed().stream()
-                        .map(missed -> missed.latency()
-                                .<List<?>>map(limit -> List.of(failed.name(), limit.toNanos() / 1e6))
-                                .orElse(List.of(failed.name()))))
                 .toList();
     }
 

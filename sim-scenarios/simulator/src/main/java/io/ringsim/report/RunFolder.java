@@ -44,6 +44,7 @@ public final class RunFolder implements RunListener, AutoCloseable {
     static final String STREAMS = "streams.csv";
     static final String NODES = "nodes.csv";
     static final String METRICS = "metrics.csv";
+    static final String DISKS = "disks.csv";
     static final String JUNIT = "junit.xml";
     static final String REPORT = "report.html";
     /** The history of client requests, written only if the run has clients. */
@@ -55,7 +56,8 @@ public final class RunFolder implements RunListener, AutoCloseable {
     static final String HOSTS_LOG = "hosts.log";
 
     /** The files that the folder of every finished run contains. */
-    static final List<String> FILES = List.of(REPORT, VERDICT, LOG, METRICS, STREAMS, NODES, JUNIT, EVENTS, LOCK);
+    static final List<String> FILES =
+            List.of(REPORT, VERDICT, LOG, METRICS, DISKS, STREAMS, NODES, JUNIT, EVENTS, LOCK);
 
     private static final String INTERRUPTED = "the run was interrupted before it ended";
 
@@ -221,6 +223,8 @@ public final class RunFolder implements RunListener, AutoCloseable {
         }
         var run = record.with(result, folder);
         FolderFiles.write(folder.resolve(METRICS), SeriesCsv.write(run.series()));
+        FolderFiles.write(
+                folder.resolve(DISKS), SeriesCsv.writeDisks(run.series().disks()));
         FolderFiles.write(folder.resolve(STREAMS), StreamTable.csv(result));
         FolderFiles.write(folder.resolve(NODES), NodeTable.csv(run));
         FolderFiles.write(folder.resolve(JUNIT), JunitXml.of(result));

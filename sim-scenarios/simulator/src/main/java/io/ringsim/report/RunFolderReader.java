@@ -43,7 +43,9 @@ final class RunFolderReader {
         reader.record.onStart(reader.before);
         Path metrics = folder.resolve(RunFolder.METRICS);
         if (Files.exists(metrics)) {
-            reader.record.onSeries(SeriesCsv.read(metrics.toString(), content(metrics)));
+            Path disks = folder.resolve(RunFolder.DISKS);
+            var rows = SeriesCsv.readDisks(disks.toString(), Files.exists(disks) ? content(disks) : "");
+            reader.record.onSeries(SeriesCsv.read(metrics.toString(), content(metrics), rows));
         }
         return reader.record.with(result, folder);
     }

@@ -10,6 +10,7 @@ import io.ringsim.check.statement.StatementChecks;
 import io.ringsim.history.RunLog;
 import io.ringsim.history.RunResult;
 import io.ringsim.metric.Measurements;
+import io.ringsim.metric.Period;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.probe.Probe;
@@ -219,5 +220,10 @@ final class ExpectationChecker implements Observations {
     public List<Node.State> nodeStates() {
         ring.deliverPending();
         return ring.nodeStates();
+    }
+
+    @Override
+    public Duration extension() {
+        return Period.total(settling.extension());
     }
 }

@@ -270,6 +270,30 @@ final class FaultInjector implements InjectionContext {
         return active.stream().anyMatch(one -> filter.test(one.fault));
     }
 
+    /**
+     * Returns the active faults that can delay or drop the messages of a request.
+     *
+     * @param horizon the time beyond which a link counts as blocked for ever
+     */
+    List<RequestConditions.LinkFault> onLinks(Duration horizon) {
+        var faults = new ArrayList<RequestConditions.LinkFault>();
+        for (var one : active) {
+            long left = one.endsAt
+                    .map(end -> end.minus(ring.now()))
+                    .filter(time -> time.compareTo(horizon) <= 0)
+                    .map(Duration::toNanos)
+                    .orElse(RequestConditions.NEVER);
+            switch (one.period.isActive() ? one.fault.impact() : Impact.NONE) {
+                case PAUSED, PARTITION, HOLD ->
+                    faults.add(new RequestConditions.LinkFault(one.fault, one.period.links(), left));
+                case LOSS, DELAY, BANDWIDTH, REQUEST_MESSAGES ->
+                    faults.add(new RequestConditions.LinkFault(one.fault, one.period.links(), 0));
+                default -> {}
+            }
+        }
+        return faults;
+    }
+
     /** Returns whether an active fault will end by itself. */
     boolean isAnyEndScheduled() {
         return pending > 0 || active.stream().anyMatch(one -> one.endsAt.isPresent());

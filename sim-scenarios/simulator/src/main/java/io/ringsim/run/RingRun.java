@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * The execution of one scenario with one seed. A run passes through four phases, which share the {@link RunParts}:
  *
  * <ol>
- *   <li>{@link TimelinePhase} executes the steps.
+ *   <li>{@link TimelinePhase} executes the steps. With declared traffic, {@link AfterPhase} extends it.
  *   <li>{@link WorkloadPhase} stops the clients, and checks what they wrote.
  *   <li>{@link SettlingPhase} waits until the nodes agree, and checks the ring.
  *   <li>{@link RunVerdict} builds the result.
@@ -93,7 +93,7 @@ final class RingRun implements AutoCloseable {
 
     /** Runs the first two phases to their end. Returns the limit that was reached first, if any. */
     Optional<EarlyEnd> finishWorkload() {
-        var limit = finishSteps();
+        var limit = unlessEnded(finishSteps(), new AfterPhase(parts, limits)::finish);
         parts.ring.traffic().stop();
         return unlessEnded(limit, workloads::finish);
     }

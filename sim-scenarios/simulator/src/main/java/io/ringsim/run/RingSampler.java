@@ -2,6 +2,7 @@ package io.ringsim.run;
 
 import io.ringsim.hardware.NodeBacklog;
 import io.ringsim.history.LoadLog;
+import io.ringsim.history.SamplingPeriod;
 import io.ringsim.history.UnderReplication;
 import io.ringsim.metric.Gauge;
 import io.ringsim.metric.Gauges;
@@ -12,6 +13,7 @@ import io.ringsim.process.RunningRing;
 import io.ringsim.scenario.CustomMetric;
 import io.ringsim.sim.MetricPlugin;
 import io.ringsim.sim.SimulatedRing;
+import io.ringsim.spi.RangeStreamer;
 import io.ringsim.verdict.Warning;
 import java.time.Duration;
 import java.util.BitSet;
@@ -22,8 +24,8 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Samples the gauges that describe the state of the ring: disks, backlogs, balance and replicas. It does so with each
- * sample of the utilization, around steps and operations, and whenever a metric is read. Sampling does not change the run.
+ * Samples the gauges that describe the state of the ring: disks, backlogs, balance and replicas. It does so periodically,
+ * when the ring or its traffic changes, and whenever a metric is read. Sampling does not change the run.
  */
 final class RingSampler implements RingObserver {
     /** A sample reads every node, so a larger ring is not sampled at each step and operation. */
@@ -37,7 +39,8 @@ final class RingSampler implements RingObserver {
     private final Gauges gauges;
     private final BooleanSupplier hasFaultOfRunningNodes;
     private final PlacementLog placement;
-    private final boolean measuresCompaction;
+    private final SamplingPeriod period;
+    private boolean measuresCompaction;
     private final DiskSampler disks;
     private final Map<CustomMetric, MetricPlugin> plugins = new HashMap<>();
     private int endedOperations;
@@ -47,6 +50,9 @@ final class RingSampler implements RingObserver {
     private boolean hasHints;
     private long dueAt = Long.MAX_VALUE;
 
+    /** The time of the clock at which the latest changes of the ring are sampled. */
+    private long changesDueAt = Long.MAX_VALUE;
+
     RingSampler(RunningRing ring, LoadLog load, Gauges gauges, BooleanSupplier hasFaultOfRunningNodes) {
         this.ring = ring;
         this.load = load;
@@ -54,30 +60,72 @@ final class RingSampler implements RingObserver {
         this.hasFaultOfRunningNodes = hasFaultOfRunningNodes;
         this.placement = new PlacementLog(ring, gauges);
         this.measuresCompaction = !ring.design().tables().isEmpty();
-        this.disks = new DiskSampler(ring, gauges);
+        this.disks = new DiskSampler(ring);
+        this.period = new SamplingPeriod(ring);
+        ring.observeWork(load::beforeWork);
+        ring.traffic().observe(() -> {
+            load.sampleAll();
+            dueAt = ring.nodes().size() <= NODES_MAX || hasHints || placement.isAnyMemberDown() ? 0 : dueAt;
+        });
+        ring.steadyState().onChange(this::onChange);
         sample();
+    }
+
+    private void onChange() {
+        if (ring.nodes().size() <= NODES_MAX && changesDueAt == Long.MAX_VALUE) {
+            dueAt = 0;
+            changesDueAt = ring.clock().nanos() + DRAIN_INTERVAL;
+        }
+    }
+
+    /** Keeps the time between two samples at or below a limit, but not below 1 s. */
+    void limitPeriod(Duration limit) {
+        period.limit(limit);
+    }
+
+    /** Takes the last sample of the compaction backlog. */
+    void endBacklogs() {
+        sample();
+        measuresCompaction = false;
     }
 
     @Override
     public void onEvent(Duration now, Node.Event event) {
         if (event instanceof Node.ModeChanged changed) {
             onProcessChanged(now, ring.node(changed.node()));
+        } else if (event instanceof Node.Streamed streamed && streamed.event() instanceof RangeStreamer.SessionEnded) {
+            onChange();
         }
     }
 
     @Override
     public void onProcessChanged(Duration now, NodeInspector node) {
+        load.beforeWork(node);
         placement.onNodeChanged(node);
         sampleDraining();
     }
 
     /** Called after each turn of an actor. */
     void afterTurn() {
-        if (load.afterTurn() || ring.simulation().clock().nanos() >= dueAt) {
+        long now = ring.clock().nanos();
+        load.afterTurn();
+        if (now >= changesDueAt) {
+            changesDueAt = Long.MAX_VALUE;
+            load.sampleAll();
+            sample();
+        } else if ((period.poll(now) && mayHaveChanged()) || now >= dueAt) {
+            dueAt = Math.max(dueAt, now + DRAIN_INTERVAL);
             sample();
         } else if (ring.endedOperations() > endedOperations) {
             sampleAtBoundary();
         }
+    }
+
+    /** Declared writes and the compactions of rows fill a disk without any event in the trace. */
+    private boolean mayHaveChanged() {
+        return ring.trace().events() != sampledEvents
+                || ring.design().hasRows()
+                || ring.traffic().isActive();
     }
 
     /** Called when a step starts or an operation ends. */

@@ -53,7 +53,7 @@ final class RunLimits {
     /** Returns the limit of time, requests or events that the run has reached, if any. */
     private Optional<EarlyEnd> exhausted() {
         var limits = parts.scenario().limits();
-        if (ring.now().compareTo(limits.virtual()) >= 0) {
+        if (ring.now().minus(parts.checker.extension()).compareTo(limits.virtual()) >= 0) {
             return Optional.of(EarlyEnd.limit(
                     "the limit of " + Units.formatDuration(limits.virtual()) + " of virtual time was reached"));
         }
@@ -108,7 +108,7 @@ final class RunLimits {
      * Returns the time by which the ring must have settled. Empty if the scenario sets no limit, a fault is active or a
      * step is pending.
      */
-    private Optional<Duration> deadline() {
+    Optional<Duration> deadline() {
         return parts.scenario().expect().stream()
                 .flatMap(expectation -> expectation.settlesBy(parts.checker).stream())
                 .min(Comparator.naturalOrder())

@@ -16,6 +16,7 @@ import io.ringsim.history.StreamHistory;
 import io.ringsim.metric.Measurements;
 import io.ringsim.metric.MetricTable;
 import io.ringsim.metric.Period;
+import io.ringsim.metric.Phase;
 import io.ringsim.node.Launch;
 import io.ringsim.node.Subsystems;
 import io.ringsim.operation.TopologyProtocol;
@@ -56,6 +57,8 @@ import java.util.stream.Stream;
  * The order in which the constructor starts and subscribes them is part of the trace.
  */
 final class RunParts {
+    private record StartedStep(Duration at, StepProgress progress) {}
+
     final RunListener listener;
     final ScenarioRing start;
     final RunningRing ring;
@@ -63,6 +66,7 @@ final class RunParts {
     final RunSchedule scheduledChecks = new RunSchedule();
     final RunLog log;
     final RingSampler sampler;
+    final TrafficMeter traffic;
     final RunProgress progress;
     final ExpectationChecker checker;
     final FaultInjector faults;
@@ -83,6 +87,7 @@ final class RunParts {
     private final Workloads workloads;
 
     private final RingHealth health;
+    private final List<StartedStep> changes = new ArrayList<>();
     private Scenario scenario;
     private Optional<AvailabilityChecker> availability = Optional.empty();
 
@@ -119,6 +124,7 @@ final class RunParts {
         this.streams = new StreamHistory(history, ring.deployment().usesDataChannels());
         this.faults = new FaultInjector(ring, agenda, log, scenario.model(), this::runPlugin);
         this.sampler = new RingSampler(ring, log.load(), log.gauges(), this::hasFaultOfRunningNodes);
+        this.traffic = new TrafficMeter(scenario, ring, log, workloads, faults);
         this.progress = new RunProgress(ring, log, sampler, listener, assertions::endsRun);
         this.metrics = CustomMetric.tableOf(scenario.metrics());
         limitSamplingPeriod();
@@ -231,7 +237,7 @@ final class RunParts {
     }
 
     private void limitPeriod(Duration limit) {
-        log.load().limitPeriod(limit);
+        sampler.limitPeriod(limit);
         ring.limitIdleTick(limit.dividedBy(10)); // a sample waits for the next tick
     }
 
@@ -242,6 +248,7 @@ final class RunParts {
             if (step.start().guard().orElse(null) instanceof MetricCondition condition
                     && condition.query(metrics).row().source() == MetricTable.Source.GAUGES) {
                 limitPeriod(condition.interval());
+                log.load().limitPeriod(condition.interval());
                 ring.traffic().limitPeriod(condition.interval()); // Unlike an expectation, a step may change the run.
             }
         }
@@ -268,11 +275,27 @@ final class RunParts {
                 metrics,
                 ring.now(),
                 requests,
+                traffic.requests(),
+                Phase.periods(change(), ring.now()),
+                settling.extension(),
                 timeline.steps(),
                 measured,
                 log.limits().sessions(),
                 log.limits().creditWaits(),
-                log.gauges());
+                log.gauges(),
+                sampler.disks());
+    }
+
+    /** Returns the time from the first step or operation to the end of the last. A fault without an end counts with its start. */
+    Optional<Period> change() {
+        var periods = new ArrayList<Period>();
+        changes.forEach(
+                step -> periods.add(new Period(step.at, step.progress.ended().orElse(step.at))));
+        for (var requested : log.requested()) {
+            var operation = requested.operation();
+            periods.add(new Period(operation.started(), operation.ended().orElse(ring.now())));
+        }
+        return Period.spanning(periods);
     }
 
     WorkloadChecks startClients(Workload workload, List<Token> joining) {
@@ -301,6 +324,14 @@ final class RunParts {
         ring.steadyState().end();
         sampler.sampleAtBoundary();
         probes.onStep(step);
+        var started = new StartedStep(ring.now(), execute(step));
+        if (!(step.action() instanceof ClientStep.Wait)) {
+            changes.add(started);
+        }
+        return started.progress;
+    }
+
+    private StepProgress execute(Step step) {
         if (step.action() instanceof CqlStep statement) {
             return statements.start(statement, step.retry())::get;
         }

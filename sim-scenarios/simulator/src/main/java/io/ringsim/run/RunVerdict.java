@@ -4,19 +4,28 @@ import io.ringsim.check.ErrorChecks;
 import io.ringsim.check.InvariantChecks;
 import io.ringsim.check.StreamChecks;
 import io.ringsim.check.expectation.MetricThreshold;
+import io.ringsim.data.Amounts;
 import io.ringsim.file.PluginChecks;
 import io.ringsim.hardware.UnreadableDiskException;
 import io.ringsim.history.EarlyEnd;
+import io.ringsim.history.Overload;
+import io.ringsim.history.PhaseRun;
 import io.ringsim.history.RequestCounts;
 import io.ringsim.history.RunResult;
+import io.ringsim.history.RunText;
 import io.ringsim.history.RunWarnings;
 import io.ringsim.input.BadInputException;
+import io.ringsim.metric.Bound;
+import io.ringsim.metric.Measurements;
+import io.ringsim.metric.Period;
+import io.ringsim.metric.Phase;
 import io.ringsim.plugin.PluginException;
 import io.ringsim.process.RunningRing;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.runtime.ActorFailedException;
 import io.ringsim.scenario.Expectation;
+import io.ringsim.scenario.Impact;
 import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.Violation;
@@ -25,7 +34,10 @@ import io.ringsim.verdict.Warning;
 import io.ringsim.verdict.WarningKind;
 import io.ringsim.workload.History;
 import io.ringsim.workload.RunningWorkload;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +58,9 @@ final class RunVerdict {
             return of(violation.headline(), violation);
         }
     }
+
+    /** A run that ends sooner after its change has only waited for the ring to settle. */
+    private static final Duration SETTLING_TIME = Duration.ofMinutes(2);
 
     private final RunParts parts;
     private final RunningRing ring;
@@ -104,6 +119,7 @@ final class RunVerdict {
             List<History> histories,
             List<RequestCounts> counts) {
         parts.scenario().metrics().forEach(parts::sample);
+        parts.log.load().sampleAll();
         var findings = parts.checker.findings();
         var nodes = nodes();
         invariants.report(Check.ASSERTIONS_HOLD, parts.assertions.evaluated());
@@ -129,7 +145,8 @@ final class RunVerdict {
                 invariants.results(earlyEnd.map(EarlyEnd::reason)),
                 expectations,
                 nodes,
-                parts.history.workloads().isEmpty()
+                parts.traffic.requests().isEmpty()
+                                && parts.history.workloads().isEmpty()
                                 && parts.statements.measured().isEmpty()
                         ? Optional.empty()
                         : Optional.of(RunResult.ClientsRun.of(
@@ -137,6 +154,7 @@ final class RunVerdict {
                                                 histories.stream().flatMap(history -> history.requests().stream()),
                                                 parts.statements.measured().stream())
                                         .toList(),
+                                parts.traffic.requests(),
                                 parts.timeline.steps(),
                                 counts)));
         return RunWarnings.addedTo(withMetrics(result));
@@ -157,8 +175,10 @@ final class RunVerdict {
         });
         var warnings = new ArrayList<>(result.warnings());
         warnings.addAll(parts.sampler.repairsDue());
+        var bounds = new ArrayList<Bound>();
         for (var expectation : parts.scenario().expect()) {
             if (expectation instanceof MetricThreshold threshold) {
+                bounds.add(threshold.bound(table));
                 threshold.uncertainty(parts.checker).ifPresent(warnings::add);
             }
         }
@@ -166,8 +186,36 @@ final class RunVerdict {
                 .withWarnings(warnings)
                 .withPluginMetrics(table.plugins())
                 .withFullestDisk(parts.sampler.disks().fullest())
+                .withPhases(phases(measurements))
+                .withBounds(bounds)
+                .withWorstMinute(measurements
+                        .worstMinute()
+                        .map(minute -> new PhaseRun.WorstMinute(
+                                minute.from(),
+                                measurements.declared().in(List.of(minute)).stats())))
                 .withRisk(parts.sampler.risk())
                 .withOverloads(parts.log.load().overloads());
+    }
+
+    private List<PhaseRun> phases(Measurements run) {
+        var change = run.phases().get(Phase.DURING);
+        boolean endsWithChange = change != null
+                && run.now()
+                                .minus(change.until())
+                                .minus(Period.total(run.extension()))
+                                .compareTo(SETTLING_TIME)
+                        < 0;
+        var phases = new ArrayList<PhaseRun>();
+        run.phases().forEach((phase, period) -> {
+            var periods =
+                    List.of(phase == Phase.DURING && endsWithChange ? new Period(period.from(), run.now()) : period);
+            var disk = parts.sampler
+                    .disks()
+                    .fullest(
+                            gauge -> phase == Phase.AFTER && endsWithChange ? gauge.end(periods) : gauge.peak(periods));
+            phases.add(PhaseRun.of(phase, period, run, parts.log.load(), disk));
+        });
+        return phases;
     }
 
     /** Returns a failed result if the exception is one that ends the simulation. */
@@ -276,7 +324,7 @@ final class RunVerdict {
                 .map(first -> Failure.of(invariants.failedFirst().orElseThrow(), first));
         var unmet = expectations.stream()
                 .filter(RunResult.ExpectationRun::failsRun)
-                .map(failed -> new Failure(failed.violation(), failed.name() + ": " + failed.detail()))
+                .map(this::failureOf)
                 .findFirst();
         return background
                 .or(() -> violated)
@@ -286,6 +334,48 @@ final class RunVerdict {
                         .requiredByForecast()
                         .flatMap(ErrorChecks::mayFill)
                         .map(Failure::of));
+    }
+
+    /** Names the overload that explains why the clients have missed a bound, if there is one. */
+    private Failure failureOf(RunResult.ExpectationRun failed) {
+        var from = failed.decided().orElse(Duration.ZERO);
+        var time = new Period(
+                from,
+                parts.measurements().phases().values().stream()
+                        .map(Period::until)
+                        .filter(end -> failed.decided().isPresent() && end.compareTo(from) > 0)
+                        .findFirst()
+                        .orElse(ring.now()));
+        var other = otherCause(failed, time);
+        var cause = parts.log.load().overloads().stream()
+                .filter(overload -> failed.missed().isPresent()
+                        && overload.until().compareTo(time.from()) > 0
+                        && overload.from().compareTo(time.until()) < 0)
+                .max(Comparator.comparingDouble(Overload::peak))
+                .map(overload -> ", because the " + overload.resource().label() + " of " + overload.node()
+                        + " is overloaded (" + Amounts.percentage(overload.peak()) + ")"
+                        + (other.isEmpty() ? "; use more nodes, or less traffic" : other))
+                .orElse(other);
+        var violation = failed.violation();
+        return new Failure(
+                violation.withMessage(violation.message() + cause), failed.name() + ": " + failed.detail() + cause);
+    }
+
+    private String otherCause(RunResult.ExpectationRun failed, Period time) {
+        if (failed.missed().isPresent()) {
+            return RunText.during(parts.log.faults().results().stream()
+                    .filter(fault -> fault.impact() != Impact.NONE
+                            && fault.ended().compareTo(time.from()) >= 0
+                            && fault.started().compareTo(time.until()) < 0)
+                    .toList());
+        }
+        var table = parts.measurements().table();
+        boolean isTooFull = parts.scenario().expect().stream()
+                .anyMatch(one -> one instanceof MetricThreshold threshold
+                        && threshold.min().isEmpty()
+                        && threshold.bound(table).ofDiskSpace()
+                        && threshold.bound(table).expectation().equals(failed.name()));
+        return isTooFull ? "; use larger disks, or more nodes" : "";
     }
 
     private Optional<Failure> untriggeredStep() {
@@ -315,6 +405,12 @@ final class RunVerdict {
 
     /** Returns the current state of all nodes. */
     List<RunResult.NodeRun> nodes() {
+        var received = new HashMap<NodeId, Long>();
+        var sent = new HashMap<NodeId, Long>();
+        for (var session : parts.log.limits().sessions()) {
+            received.merge(session.node(), session.bytesReceived(), Long::sum);
+            sent.merge(session.node(), session.bytesSent(), Long::sum);
+        }
         var members = parts.checker.members();
         var owned = members.map(this::ownership).orElseGet(TreeMap::new);
         return ring.nodes().stream()
@@ -327,8 +423,8 @@ final class RunVerdict {
                         node.mode().toString(),
                         node.isRunning(),
                         node.disk().bytes(),
-                        ring.streams().bytesIn(node.id()),
-                        ring.streams().bytesOut(node.id()),
+                        received.getOrDefault(node.id(), 0L),
+                        sent.getOrDefault(node.id(), 0L),
                         owned.getOrDefault(node.id(), 0.0)))
                 .toList();
     }

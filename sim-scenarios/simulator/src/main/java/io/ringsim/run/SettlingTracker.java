@@ -1,6 +1,7 @@
 package io.ringsim.run;
 
 import io.ringsim.check.RingInvariants;
+import io.ringsim.metric.Period;
 import io.ringsim.node.Mode;
 import io.ringsim.process.RunningNode;
 import io.ringsim.process.RunningRing;
@@ -23,6 +24,7 @@ final class SettlingTracker {
     private final RunningRing ring;
     private final FaultInjector faults;
     private final List<PendingRetry> retries = new ArrayList<>();
+    private List<Period> extension = List.of();
     private int pendingSteps;
     private Duration lastStep = Duration.ZERO;
 
@@ -39,6 +41,15 @@ final class SettlingTracker {
     /** Withdraws a pending step. */
     void cancelled() {
         pendingSteps--;
+    }
+
+    void setExtension(Period period) {
+        extension = List.of(period);
+    }
+
+    /** Returns the time that the {@link AfterPhase} has added, if any. */
+    List<Period> extension() {
+        return extension;
     }
 
     void begun() {

@@ -56,6 +56,11 @@ public interface Expectation {
         return allowsLostWrites();
     }
 
+    /** Returns whether this expectation is a bound on a metric. */
+    default boolean isOfMetric() {
+        return false;
+    }
+
     /** Returns whether this expectation cannot be judged from a sample of the requests. */
     default boolean needsEveryRequest() {
         return false;

@@ -1,11 +1,13 @@
 package io.ringsim.scenario;
 
+import io.ringsim.data.TableId;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.copy.CopyStyle;
 import io.ringsim.setup.TableTraffic;
 import io.ringsim.storage.sized.InitialFiles;
 import io.ringsim.storage.sized.TableShape;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -149,5 +151,16 @@ public record KeyspaceSpec(String name, Replication replication, List<Table> tab
                     loads.put(node, exceptions.getOrDefault(node, Math.round(dataPerNode * share / mean))));
             return loads;
         }
+    }
+
+    /** Returns the traffic of each table that declares any, in the order of the file. */
+    public static Map<TableId, TableTraffic> trafficOf(List<KeyspaceSpec> keyspaces) {
+        var traffic = new LinkedHashMap<TableId, TableTraffic>();
+        for (var keyspace : keyspaces) {
+            keyspace.tables()
+                    .forEach(table -> traffic.put(new TableId(keyspace.name(), table.name()), table.traffic()));
+        }
+        traffic.values().removeIf(TableTraffic::isIdle);
+        return traffic;
     }
 }

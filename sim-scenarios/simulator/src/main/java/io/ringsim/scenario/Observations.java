@@ -85,4 +85,7 @@ public interface Observations {
 
     /** For a condition: returns the states of the running nodes, after they have processed the messages that have arrived. */
     List<Node.State> nodeStates();
+
+    /** Returns the time that was added after the timeline to measure declared traffic. */
+    Duration extension();
 }

@@ -128,9 +128,7 @@ public record Scenario(
 
     /** Returns whether any size-only table has background traffic. */
     public boolean hasBackgroundTraffic() {
-        return keyspaces.stream()
-                .flatMap(keyspace -> keyspace.tables().stream())
-                .anyMatch(table -> !table.traffic().isIdle());
+        return !KeyspaceSpec.trafficOf(keyspaces).isEmpty();
     }
 
     /** Returns the location of each initial member, and of each node that the timeline adds. */

@@ -13,6 +13,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
 import io.ringsim.setup.MembershipKind;
+import io.ringsim.setup.TableTraffic;
 import io.ringsim.verdict.Check;
 import io.ringsim.workload.Workload;
 import io.ringsim.yaml.Keys;
@@ -40,7 +41,7 @@ public final class ScenarioSymbols {
     private record Owner(NodeId node, SourceSpan place) {}
 
     private final Problems problems;
-    private boolean hasBackgroundTraffic;
+    private Map<TableId, TableTraffic> traffic = Collections.emptyMap();
     private final Map<NodeId, SourceSpan> nodes = new LinkedHashMap<>();
     private final Map<Token, Owner> tokens = new HashMap<>();
     private final List<String> checks = new ArrayList<>(Check.titles());
@@ -54,6 +55,7 @@ public final class ScenarioSymbols {
     private final Set<String> inInvalidSteps = new HashSet<>();
     private MetricTable metrics = MetricTable.BUILT_IN;
     private boolean hasClients;
+    private boolean hasDiskCapacity;
     private List<Workload> workloads = List.of();
     private List<String> drawn = List.of();
     private @Nullable Model model;
@@ -114,9 +116,7 @@ public final class ScenarioSymbols {
     }
 
     public void keyspaces(List<KeyspaceSpec> specs, Profile profile) {
-        hasBackgroundTraffic = specs.stream()
-                .flatMap(keyspace -> keyspace.tables().stream())
-                .anyMatch(table -> !table.traffic().isIdle());
+        traffic = KeyspaceSpec.trafficOf(specs);
         systemKeyspaces = profile.operations().rules().systemKeyspaces().stream()
                 .map(Keyspace::name)
                 .toList();
@@ -397,6 +397,20 @@ public final class ScenarioSymbols {
     }
 
     public boolean hasBackgroundTraffic() {
-        return hasBackgroundTraffic;
+        return !traffic.isEmpty();
+    }
+
+    /** Returns the traffic of each table that declares any. */
+    public Map<TableId, TableTraffic> traffic() {
+        return traffic;
+    }
+
+    /** Records that the scenario gives the capacity of a disk. */
+    public void addDiskCapacity() {
+        hasDiskCapacity = true;
+    }
+
+    public boolean hasDiskCapacity() {
+        return hasDiskCapacity;
     }
 }

@@ -69,7 +69,7 @@ public final class Shrinker {
         this.executor = executor;
         this.watcher = watcher;
         this.sameFailure = new SameFailure(failure);
-        this.limits = new Limits(
+        this.limits = Limits.DEFAULTS.with(
                 failure.virtualTime().multipliedBy(LIMIT_FACTOR).plus(Duration.ofHours(1)),
                 Math.max(EVENTS_MIN, failure.events() * LIMIT_FACTOR));
         this.now = new Progress(scenario, failure, 1, 0, List.of());
@@ -165,11 +165,13 @@ public final class Shrinker {
     }
 
     private Limits limits(Scenario candidate) {
-        return new Limits(
-                Stream.of(limits.virtual(), candidate.limits().virtual())
-                        .min(Comparator.naturalOrder())
-                        .orElseThrow(),
-                Math.min(limits.events(), candidate.limits().events()));
+        return candidate
+                .limits()
+                .with(
+                        Stream.of(limits.virtual(), candidate.limits().virtual())
+                                .min(Comparator.naturalOrder())
+                                .orElseThrow(),
+                        Math.min(limits.events(), candidate.limits().events()));
     }
 
     /** Returns false if a token allocator or a replication strategy cannot handle the smaller ring. */

@@ -5,6 +5,7 @@ import io.ringsim.runtime.copy.CopyStyle;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.immutables.value.Value;
 
@@ -25,7 +26,7 @@ public record Warning(
     public static final Comparator<Warning> BY_RANK =
             Comparator.comparing(Warning::kind).thenComparingDouble(warning -> -warning.severity);
 
-    private static final int NODES_NAMED = 10;
+    private static final int NODES_NAMED = 6;
 
     /** The identity of the warnings that are merged. */
     public record Group(WarningKind kind, String subject) {}
@@ -40,6 +41,21 @@ public record Warning(
 
     public Group group() {
         return new Group(kind, subject);
+    }
+
+    /** Returns a few words for the first line of a run that has passed; empty unless the warning is serious. */
+    public Optional<String> consequence() {
+        return Optional.ofNullable(
+                switch (kind) {
+                    case MISSING_DATA, EMPTY_SOURCES -> "replicas lack data";
+                    case MISSED_WRITES ->
+                        nodes.size() == 1 ? nodes.get(0) + " needs a repair" : nodes.size() + " nodes need a repair";
+                    case NO_SPACE, FULL_DISK -> "a disk is nearly full";
+                    case UNCERTAIN_PEAK -> "a disk could exceed " + subject;
+                    case OVERLOAD -> nodes.get(0) + " was overloaded";
+                    case LOW_AVAILABILITY -> "some ranges lack a quorum";
+                    default -> null;
+                });
     }
 
     public Warning prefixed(String prefix) {

@@ -55,14 +55,14 @@ public record MeasuredRequest(
     }
 
     /** Returns a copy that stands for requests that were left out around the given time. */
-    MeasuredRequest standingFor(long requests, Duration time) {
+    public MeasuredRequest standingFor(long requests, Duration time, Duration latency) {
         return new MeasuredRequest(
                 workload,
                 type,
                 level,
                 datacenter,
                 time,
-                time.plus(latency()),
+                time.plus(latency),
                 retries,
                 error,
                 content,

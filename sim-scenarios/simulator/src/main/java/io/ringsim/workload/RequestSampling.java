@@ -36,6 +36,9 @@ final class RequestSampling {
      */
     private static final int SAMPLE_SIZE = 2_000;
 
+    /** The sample size beside declared traffic, which then provides the percentiles of the run. */
+    private static final int SAMPLE_SIZE_WITH_TRAFFIC = 250;
+
     private final RunningRing ring;
     private final Workload workload;
     private final Supplier<Optional<Duration>> nextStep;
@@ -112,7 +115,8 @@ final class RequestSampling {
         }
         var limits = new ArrayList<>(List.of(PAUSE_MAX, steady.dividedBy(PAUSES_PER_STEADY_STATE)));
         nextStep.get().ifPresent(time -> limits.add(time.minus(now).minus(BEFORE_STEP)));
-        limits.add(burstLength.multipliedBy(arrivalsBy(now) / SAMPLE_SIZE - 1));
+        int size = ring.traffic().isActive() ? SAMPLE_SIZE_WITH_TRAFFIC : SAMPLE_SIZE;
+        limits.add(burstLength.multipliedBy(arrivalsBy(now) / size - 1));
         var elapsed = now.minus(start);
         workload.rate().nextStage(elapsed).ifPresent(time -> limits.add(time.minus(elapsed)));
         return Collections.min(limits);
@@ -154,7 +158,8 @@ final class RequestSampling {
         for (long i = 0; i < count; i++) {
             long weight = (i + 1) * skipped / count - i * skipped / count;
             var arrival = from.plus(time.multipliedBy(i).dividedBy(count));
-            estimates.add(burst.get(copies++ % burst.size()).standingFor(weight, arrival));
+            var sent = burst.get(copies++ % burst.size());
+            estimates.add(sent.standingFor(weight, arrival, sent.latency()));
         }
         return estimates;
     }

@@ -57,7 +57,7 @@ public record RequestStats(
         long count = 0;
         long failed = 0;
         long retries = 0;
-        long totalNanos = 0;
+        double totalNanos = 0;
         var nanos = new long[selected.size()];
         var extraWeights = new HashMap<Long, Long>();
         for (int i = 0; i < nanos.length; i++) {
@@ -67,7 +67,7 @@ public record RequestStats(
             count += weight;
             failed += request.isSuccess() ? 0 : weight;
             retries += weight * request.retries();
-            totalNanos += weight * nanos[i];
+            totalNanos += (double) weight * nanos[i];
             if (weight > 1) {
                 extraWeights.merge(nanos[i], weight - 1, Long::sum);
             }
@@ -78,7 +78,7 @@ public record RequestStats(
                 count,
                 failed,
                 retries,
-                Duration.ofNanos(totalNanos / Math.max(1, count)),
+                Duration.ofNanos((long) (totalNanos / Math.max(1, count))),
                 percentile(nanos, ranks, 500),
                 percentile(nanos, ranks, 950),
                 percentile(nanos, ranks, 990),

@@ -148,7 +148,8 @@ public final class Workloads implements RingObserver {
                 !missesHeartbeats(node));
     }
 
-    private boolean missesHeartbeats(NodeInspector node) {
+    /** Returns whether clients have closed their connections to a paused node. */
+    public boolean missesHeartbeats(NodeInspector node) {
         return node.isPaused()
                 && ring.now()
                                 .minus(lastPaused.getOrDefault(node.id(), ring.now()))

@@ -103,15 +103,16 @@
       const mean = variant.means[metric];
       if (!mean || !isVisible(variant)) return [];
       const line = lineOf(variant);
+      const { baseline, bounds } = mean;
       if (view.axis === SEED) {
         return variant.runs.filter(run => run.seed in mean.values).map(run => ({
-          x: position.get(run.seed), y: mean.values[run.seed], margin: 0, line, passed: run.outcome === 'passed',
+          x: position.get(run.seed), y: mean.values[run.seed], margin: 0, line, baseline, bounds, passed: run.outcome === 'passed',
           label: [...variant.values, 'seed ' + run.seed].join(', '), outcome: run.outcome, link: run.link ?? variant.link,
         }));
       }
       const shift = ((line - (lines - 1) / 2) * spread) / lines;
       return {
-        x: position.get(variant.values[view.axis]) + shift, y: mean.mean, margin: mean.ci95 ?? 0, line, passed: variant.passed,
+        x: position.get(variant.values[view.axis]) + shift, y: mean.mean, margin: mean.ci95 ?? 0, line, baseline, bounds, passed: variant.passed,
         label: variant.values.join(', '), text: mean.text, outcome: variant.outcomes, link: variant.link,
       };
     }).sort((a, b) => a.x - b.x);
@@ -153,6 +154,17 @@
       ctx.globalAlpha = 1;
       ctx.fillRect(bbox.left, top(mean), bbox.width, pixel);
     }
+    // A bound of all points spans the plot. One of a single scenario is a short dash, and the baseline a square.
+    for (const { x, bounds, baseline } of points) {
+      const centre = chart.valToPos(x, 'x', true);
+      ctx.fillStyle = css('bad');
+      for (const bound of bounds) {
+        const isCommon = points.at(0).bounds.includes(bound) && (view.axis === SEED || points.every(other => other.bounds.includes(bound)));
+        ctx.fillRect(isCommon ? bbox.left : centre - 14 * pixel, top(bound), isCommon ? bbox.width : 28 * pixel, 1.5 * pixel);
+      }
+      ctx.fillStyle = css('soft');
+      if (baseline != null) ctx.fillRect(centre - 4 * pixel, top(baseline) - 4 * pixel, 8 * pixel, 8 * pixel);
+    }
     const dot = (points.length > 200 ? 1.5 : 3.5) * pixel;
     const arm = 5 * pixel;
     for (const [k, point] of points.entries()) {
@@ -186,8 +198,9 @@
     const points = pointsOf(metric, axis);
     const bands = variants.filter(variant => view.axis === SEED && isVisible(variant) && variant.means[metric])
       .map(variant => ({ ...variant.means[metric], line: lineOf(variant) }));
-    const highest = Math.max(0, ...points.map(point => point.y + point.margin), ...bands.map(band => band.mean + (band.ci95 ?? 0)));
-    const vertical = verticalAxis(unit, points.map(point => point.y), highest);
+    const references = [...new Set(points.flatMap(point => [...point.bounds, point.baseline ?? point.y]))];
+    const highest = Math.max(0, ...references, ...points.map(point => point.y + point.margin), ...bands.map(band => band.mean + (band.ci95 ?? 0)));
+    const vertical = verticalAxis(unit, [...points.map(point => point.y), ...references], highest);
     const { unitName, size, position } = vertical;
     const notes = [unitName, vertical.isLog && 'log scale'].filter(Boolean).join(', ');
     const title = description.replace(/^[a-z](?=[a-z]* )/, first => first.toUpperCase()) + (notes && ` (${notes})`);
@@ -253,7 +266,7 @@
       ? 'Each point is one run. The line is the mean, and the band its 95% confidence interval.'
       : 'Each point is the mean of a variant. With two or more seeds, the bar is its 95% confidence interval.';
     const failures = variants.every(variant => variant.passed) ? '' : ' A red ring marks failed or undecided runs.';
-    add(root, 'p', { className: 'note', textContent: marks + failures + ' Concentric circles are equal values. Click a point to open its runs.' });
+    add(root, 'p', { className: 'note', textContent: marks + failures + ' A red line is a bound, and a grey square the baseline. Concentric circles are equal values. Click a point to open its runs.' });
   }
 
   function render() {

@@ -115,7 +115,7 @@ final class AnyScenario {
                 Optional.empty(),
                 Optional.empty(),
                 expectations(),
-                new Limits(time(), 1 + random.nextLong(1L << 40)),
+                new Limits(time(), 1 + random.nextLong(1L << 40), time()),
                 List.of(),
                 List.of(),
                 List.of(),

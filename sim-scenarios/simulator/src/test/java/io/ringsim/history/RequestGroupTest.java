@@ -3,6 +3,7 @@ package io.ringsim.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.metric.DeclaredRequests;
 import io.ringsim.metric.RequestGroup;
 import io.ringsim.workload.MeasuredRequest;
 import io.ringsim.workload.RequestType;
@@ -30,7 +31,7 @@ class RequestGroupTest {
                         Optional.empty(),
                         0))
                 .toList();
-        return RequestGroup.of(requests, List.of()).stream()
+        return RequestGroup.of(requests, DeclaredRequests.NONE, List.of()).stream()
                 .filter(group -> group.by() == RequestGroup.Dimension.LEVEL)
                 .findFirst()
                 .orElseThrow()

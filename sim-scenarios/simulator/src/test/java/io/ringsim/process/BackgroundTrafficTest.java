@@ -269,7 +269,9 @@ class BackgroundTrafficTest {
     void loadBeyondTheCapacityEndsInTimeouts(String model, NodeResource resource) {
         var run = passing("workload: { rate: 5/s, for: 1m }\nmodel: { " + model + " }");
 
-        assertThat(run.clients().orElseThrow().reads().succeeded()).isLessThan(30);
+        assertThat(run.clients().orElseThrow().reads().errorRate()).isGreaterThan(0.9);
+        assertThat(run.metrics().get("clients.workload.default.error_rate_percent"))
+                .isGreaterThan(35);
         assertThat(run.resources())
                 .filteredOn(use -> use.resource() == resource)
                 .singleElement()

@@ -134,8 +134,8 @@ class RepairRingTest {
 
             long held =
                     ring.nodes().stream().mapToLong(any -> any.disk().bytes()).sum();
-            long moved = ring.nodes().stream()
-                    .mapToLong(any -> ring.streams().bytesOut(any.id()))
+            long moved = ring.streams().entries().stream()
+                    .mapToLong(entry -> entry.result().bytesSent())
                     .sum();
             assertThat(repair.outcome()).get().isInstanceOf(Operation.Completed.class);
             assertThat((double) moved / held)

@@ -71,20 +71,18 @@ class ChartDataTest {
     }
 
     @Test
-    void manyUtilizationSamplesAreAveraged() {
+    void thinnedUtilizationKeepsItsPeaks() {
         var samples = IntStream.rangeClosed(1, 10_000)
                 .mapToObj(second -> cpu(second, second % 2 * 100L))
                 .toList();
 
-        var means = NodeGrid.ofUtilization(samples, 10_000_000)
+        var peaks = NodeGrid.ofUtilization(samples, 10_000_000)
                 .nodes()
                 .values()
                 .iterator()
                 .next()
                 .get(0);
 
-        assertThat(means)
-                .hasSizeLessThanOrEqualTo(400)
-                .allSatisfy(mean -> assertThat(mean).isBetween(45L, 55L));
+        assertThat(peaks).hasSizeLessThanOrEqualTo(400).containsOnly(100L);
     }
 }

@@ -131,7 +131,7 @@ class ClientMetricsTest {
               poisson: { dc: dc2, for: 10s, arrivals: poisson }
               closed: { dc: dc2, for: 10s, arrivals: closed }
             timeline: [{ at: 1s, fault: pause, node: n3, for: 8s }]
-            expect: [{ p50: { min: 2s }, workload: poisson }, { p50: 500ms, workload: closed }]
+            expect: [{ p50: { min: 2s }, workload: poisson }, { p50: 500ms, workload: closed, window: 1m }]
             """);
 
         var clients = pass(scenario);

@@ -123,7 +123,7 @@ class MetricsTest {
                 entries.append("{ metric: " + metric.column() + ", min: 0, during: join, window: 2s }, ");
             }
         });
-        var checked = passed(settings[0], settings[1], JOIN, "expect=[" + entries + "]");
+        var checked = passed(settings[0], settings[1], JOIN, "model.disk.capacity=2TiB", "expect=[" + entries + "]");
 
         assertThat(checked.expectations()).hasSizeGreaterThan(150);
         assertThat(checked.traceHash()).isEqualTo(result.traceHash());
@@ -136,7 +136,7 @@ class MetricsTest {
                 ROWS,
                 "workload={ rate: 10/s, for: 2m, consistency: ALL }",
                 "timeline=[{ at: 57s, fault: kill, node: n1, restart_after: 4s }]",
-                "expect=[{ error_rate: 15% }, { error_rate: 15%, window: 10s }, { clients.throughput: 8/s },"
+                "expect=[{ error_rate: 15%, window: 5m }, { error_rate: 15%, window: 10s }, { clients.throughput: 8/s },"
                         + " { clients.throughput: 8/s, window: 10s }]");
 
         assertThat(result.expectations())
@@ -148,17 +148,12 @@ class MetricsTest {
 
     @Test
     void anExpectationOnAMetricThatTheRunLacksFailsAndSaysWhy() {
-        var result = run(
-                JOIN,
-                ROWS,
-                "model.disk.capacity=unknown",
-                "expect=[{ disk_used.peak: 80% }, { decommission.duration: 1h }, { compaction_backlog.peak: 1GiB }]");
+        var result = run(JOIN, ROWS, "expect=[{ decommission.duration: 1h }, { compaction_backlog.peak: 1GiB }]");
 
         assertThat(result.expectations()).allMatch(RunResult.ExpectationRun::failsRun);
         assertThat(result.expectations())
                 .map(RunResult.ExpectationRun::detail)
                 .satisfiesExactly(
-                        detail -> assertThat(detail).contains("set model.disk.capacity"),
                         detail -> assertThat(detail).contains("no decommission has completed"),
                         detail -> assertThat(detail).contains("only in size-only tables"));
     }

@@ -20,6 +20,7 @@ class ObservedRunsTest {
             .set(
                     "keyspaces.ks.tables",
                     "{ t: { data_per_node: 10GiB, reads: 2k/s, writes: 500/s }, probe: { rows: 5, row: 20B } }")
+            .set("model.disk.capacity", "2TiB")
             .set("workload", "{ rate: 0.1/s }")
             .set("timeline", "[{ at: 5m, do: decommission, node: n4 }]");
 
@@ -60,7 +61,7 @@ class ObservedRunsTest {
     @ParameterizedTest
     @ValueSource(strings = {"disk_used.peak, window: 5s", "cpu.mean, window: 1s", "cpu.peak, during: decommission n4"})
     void aBoundOnAGaugeLeavesTheTraceUnchanged(String metric) {
-        assertThat(traceOf(TRAFFIC.set("expect", "[{ metric: " + metric + ", max: 100% }]")))
+        assertThat(traceOf(TRAFFIC.set("expect", "[{ metric: " + metric + ", max: 99% }]")))
                 .isEqualTo(traceOf(TRAFFIC));
     }
 
@@ -69,7 +70,7 @@ class ObservedRunsTest {
     void moreSamplesOfTheLoadLeaveTheLatenciesOfALongRunUnchanged() {
         var busy = TRAFFIC.set("keyspaces.ks.tables.t.data_per_node", "45GiB").set("workload.rate", "1/s");
 
-        assertThat(traceOf(busy.set("expect", "[{ metric: disk_used.peak, window: 5s, max: 100% }]")))
+        assertThat(traceOf(busy.set("expect", "[{ metric: disk_used.peak, window: 5s, max: 99% }]")))
                 .isEqualTo(traceOf(busy));
     }
 

@@ -290,7 +290,7 @@ class ShortcutsTest {
 
         assertSameDurationsAndBytes(fast, plain);
         for (var column :
-                List.of("disk_used.peak_bytes", "pending_hints.peak", "disk.mean_percent", "cpu.mean_percent")) {
+                List.of("disk_used.peak_bytes", "pending_hints.peak", "disk_busy.mean_percent", "cpu.mean_percent")) {
             assertThat(fast.get(0).metric(column))
                     .as(column)
                     .isCloseTo(plain.get(0).metric(column), withinPercentage(2));

@@ -109,6 +109,22 @@ class SizedTablesTest {
     }
 
     @Test
+    void aLongPlannedDowntimeIsNoHang() {
+        assertThat(run("data_per_node: 1MiB", "{ at: 1s, do: restart, node: n3, down: 20m }")
+                        .reason())
+                .isEmpty();
+    }
+
+    @Test
+    void aSenderOfHintsHasOnlyItsShareOfTheThrottle() {
+        var run = run(
+                GROWING + ", consistency: ONE",
+                "{ at: 1s, fault: kill, node: [n2, n3], restart_after: 100s }, { at: 6m, do: wait }");
+
+        assertThat(metric(run, "pending_hints.drain_time_s")).isCloseTo(2 * 100 * 1124 / 1024.0, withinPercentage(5));
+    }
+
+    @Test
     void hintsTakeSpaceOnTheCoordinators() {
         var required =
                 run(GROWING, OUTAGE).fullestDisk().orElseThrow().required().orElseThrow();
@@ -132,8 +148,8 @@ class SizedTablesTest {
         var run = run(
                 GROWING, "{ at: 10s, fault: partition, between: [n1, [n2, n3]], for: 300s }, { at: 12m, do: wait }");
 
-        // Only the writes of two of the three coordinators are accepted.
-        assertThat(metric(run, "under_replicated_s")).isCloseTo(300 + 200 * 1124 / 1024.0, withinPercentage(4));
+        // The clients of n1 retry on the other nodes, so all writes are accepted.
+        assertThat(metric(run, "under_replicated_s")).isCloseTo(300 + 300 * 1124 / 1024.0, withinPercentage(4));
         assertThat(mebibytesToRepair(run)).isZero();
     }
 

@@ -150,15 +150,23 @@ class SuitesTest {
         assertThat(run.invariants())
                 .filteredOn(invariant -> invariant.examined() > 0)
                 .hasSizeGreaterThanOrEqualTo(5);
-        assertThat(run.operations().stream()
-                        .flatMap(operation -> operation.sessions().stream())
-                        .filter(session -> !session.failure().equals(session.node() + " stopped"))
-                        .mapToLong(session -> session.bytesReceived() + session.bytesSent())
-                        .sum())
-                .as("every byte that moved belongs to an operation")
-                .isEqualTo(run.nodes().stream()
-                        .mapToLong(RunResult.NodeRun::bytesIn)
-                        .sum());
+        var sessions = run.operations().stream()
+                .flatMap(operation -> operation.sessions().stream())
+                .toList();
+        long reported = sessions.stream()
+                .filter(session -> !session.failure().equals(session.node() + " stopped"))
+                .mapToLong(session -> session.bytesReceived() + session.bytesSent())
+                .sum();
+        long moved = run.nodes().stream().mapToLong(RunResult.NodeRun::bytesIn).sum();
+        if (sessions.stream().allMatch(session -> session.failure().isEmpty() && session.retries() == 0)) {
+            assertThat(reported)
+                    .as("every byte that moved belongs to an operation")
+                    .isEqualTo(moved);
+        } else {
+            assertThat(moved)
+                    .as("the bytes of failed sessions and of retries count too")
+                    .isGreaterThanOrEqualTo(reported);
+        }
     }
 
     @Test
@@ -175,8 +183,8 @@ class SuitesTest {
             @Override
             public void onEvent(RunEvent event) {
                 if (event instanceof RunEvent.RequestsCounted requests) {
-                    counted.merge("succeeded", requests.succeeded(), Integer::sum);
-                    counted.merge("failed", requests.failed(), Integer::sum);
+                    counted.merge("succeeded", Math.toIntExact(requests.succeeded()), Integer::sum);
+                    counted.merge("failed", Math.toIntExact(requests.failed()), Integer::sum);
                 }
             }
 

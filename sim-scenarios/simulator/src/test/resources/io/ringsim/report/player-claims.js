@@ -27,7 +27,7 @@
     end: 10000000, outcome: 'passed', reason: '', description: '', checks: { held: 1, all: 1, expected: [] },
     replication: { simple: 0, factors: { dc1: 2 } }, places: [['dc1', 'r1'], ['dc1', 'r2']],
     nodes: [node('a', 0, 0), node('b', 0, 64), node('c', 1, 128), node('d', 1, 192, false)],
-    states: [[1000, 'd', 'JOINING'], [5000, 'd', 'NORMAL']], sessions: [], violations: [], background: [], thresholds: [], beliefs: [[2200, 'a', 'b c', 1], [3300, 'a', 'b c', 0]],
+    states: [[1000, 'd', 'JOINING'], [5000, 'd', 'NORMAL']], sessions: [], violations: [], bounds: [], disks: [], beliefs: [[2200, 'a', 'b c', 1], [3300, 'a', 'b c', 0]],
     operations: [{ name: 'bootstrap', node: 'd', dead: '', start: 1000, end: 5000, outcome: 'completed', reason: '' }],
     faults: [{ kind: 'partition', impact: 'partition', nodes: 'a b -> c', detail: '', start: 2000, end: 3000 }],
   });
@@ -65,9 +65,12 @@
   const clients = [{ millis: 5000, intervals: [[5000, 10, { timeout: 5 }, [1000, 1000, 1000, 9000]]] }];
   check('idle clients have no latency and a rate of zero', $series.clientCharts({ ...run, clients }, clients[0], paint).map(chart => chart.series[0].values),
     [[null, 9, 9, null], [0, 2, 2, 0], [0, 1, 1, 0]]);
-  const loaded = $series.clientCharts({ ...run, clients, background: [[0, 40000]], thresholds: [['p99 at most 2ms', 2], ['error rate at most 1%']] }, clients[0], paint);
-  check('a missed latency threshold is a line', loaded[0].series.slice(4).map(one => one.values), [[2, 2, 2, 2]]);
-  check('background traffic does not hide the workload', [loaded[1].log, ...loaded[1].series.map(one => one.values[2])], [true, 40000, 2, 1]);
+  const loaded = $series.clientCharts({ ...run, clients, bounds: [{ column: 'clients.p99_ms', values: [2] }, { column: 'clients.error_rate_percent', values: [1] }] }, clients[0], paint);
+  check('a bound on the latency is a line', loaded[0].series.slice(4).map(one => one.values), [[2, 2, 2, 2]]);
+  const disks = $disks.readDisks({ end: 10, bounds: [{ ofDiskSpace: true, column: 'disk_used.peak_percent', values: [90] }], disks: Array.from({ length: 20 }, (_, i) => [`n${i}`, 0, 200, [i + 1, 2, 4, 0, 0]]) });
+  const firstValues = selected => $disks.diskChart(disks, selected, 10, paint).series.map(one => one.values[0]);
+  check('a large ring has a band, its fullest disks and the bound', firstValues(''), [10, 3.5, 13, 12.5, 12, 11.5, 11, 10.5, 90]);
+  check('the parts of a disk are stacked', firstValues('n1'), [4, 4, 4, 2, 1, 90]);
   const large = { ...run, many: true, nodes: Array.from({ length: 1000 }, (_, i) => node(`n${i + 1}`, 0, 0)), utilization: { edges: [0, 1], nodes: { n1000: [[90]] } } };
   check('one busy node in a thousand is on the heat map', $series.heatMap(large, 0, paint).rows.at(-1).names[0], 'n1000');
   const hinted = { ...run, backlogs: { edges: [0, 5000, 9000], nodes: { a: [[], [0, 70]] } } };

@@ -57,7 +57,7 @@ public final class DiskForecast {
         SHARE
     }
 
-    private record Query(List<Interval> intervals, Measure measure) {}
+    private record Query(List<Interval> intervals, Measure measure, Optional<NodeId> node) {}
 
     /** The answers since the last change of a journal. Each window of a metric asks for the whole run too. */
     private final Map<Query, Optional<Range>> answers = new HashMap<>();
@@ -76,12 +76,45 @@ public final class DiskForecast {
 
     /** Returns the range of the peak, or empty if no table with an uncertain layout has changed. */
     public Optional<Range> range(List<Interval> intervals, Measure measure) {
-        Comparator<Level> order = Comparator.comparingDouble(measure == Measure.SHARE ? Level::share : Level::bytes);
-        return answers.computeIfAbsent(new Query(intervals, measure), any -> compute(intervals, order));
+        return range(intervals, measure, Optional.empty());
     }
 
-    private Optional<Range> compute(List<Interval> intervals, Comparator<Level> order) {
+    /** Returns the range of the peak for one node, or else for all. */
+    public Optional<Range> range(List<Interval> intervals, Measure measure, Optional<NodeId> node) {
+        Comparator<Level> order = Comparator.comparingDouble(measure == Measure.SHARE ? Level::share : Level::bytes);
+        return answers.computeIfAbsent(new Query(intervals, measure, node), any -> compute(intervals, order, node));
+    }
+
+    /** Returns the nodes for which some range has needed the variants. */
+    public List<NodeId> replayed() {
+        return journals.stream()
+                .filter(DiskJournal::isReplayed)
+                .map(DiskJournal::node)
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the use of a disk in time order, under a variant that has the given level of a range. */
+    public List<Level> historyWith(Level peak) {
+        for (var journal : journals) {
+            for (int variant = 0;
+                    journal.node().equals(peak.node) && journal.isReplayed() && variant < TableLayout.VARIANTS;
+                    variant++) {
+                if (journal.levels(variant).stream()
+                        .anyMatch(
+                                level -> level.equals(peak) || level.required().equals(peak))) {
+                    return journal.levels(variant).stream()
+                            .filter(level -> journal.mattersAt(level.nanos))
+                            .toList();
+                }
+            }
+        }
+        return List.of();
+    }
+
+    private Optional<Range> compute(List<Interval> intervals, Comparator<Level> order, Optional<NodeId> node) {
         var candidates = journals.stream()
+                .filter(journal -> node.isEmpty() || node.get().equals(journal.node()))
                 .filter(journal -> intervals.stream().anyMatch(interval -> journal.mattersAt(interval.from)))
                 .sorted(Comparator.comparing(DiskJournal::estimate, order.reversed()))
                 .limit(DISKS_MAX)

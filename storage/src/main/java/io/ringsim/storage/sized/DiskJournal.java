@@ -96,9 +96,7 @@ final class DiskJournal {
         /** A compaction gives way to data that has grown beside it. */
         private void note() {
             var usage = files.usage(table -> true).plus(latest.others);
-            long compaction = Math.min(
-                    usage.compaction(), Math.max(0, capacity - usage.required().bytes()));
-            levels.add(new Level(node, capacity, nanos, new DiskUsage(usage.data(), usage.cleanup(), compaction)));
+            levels.add(new Level(node, capacity, nanos, usage.within(capacity)));
         }
 
         /** Returns the levels so far, followed by those of the remaining compactions. */
@@ -145,6 +143,14 @@ final class DiskJournal {
         ring.forecast().onJournalChanged();
         writes = new TreeMap<>();
         highestData = Math.max(highestData, data);
+    }
+
+    NodeId node() {
+        return node;
+    }
+
+    boolean isReplayed() {
+        return !replays.isEmpty();
     }
 
     void end(long nanos) {

@@ -6,9 +6,21 @@ package io.ringsim.storage.sized;
  * @param data live SSTables, incoming files, hints and snapshots
  * @param cleanup the copies of a cleanup
  * @param compaction the copies of compactions. This space is optional: without it, a compaction takes fewer files, or waits.
+ * @param incoming the part of the data that is incoming files; likewise {@code hints} and {@code snapshots}
  */
-public record DiskUsage(long data, long cleanup, long compaction) {
-    static final DiskUsage NONE = new DiskUsage(0, 0, 0);
+public record DiskUsage(long data, long cleanup, long compaction, long incoming, long hints, long snapshots) {
+    public static final DiskUsage NONE = new DiskUsage(0, 0, 0);
+
+    /** Creates a usage whose data is all live SSTables. */
+    public DiskUsage(long data, long cleanup, long compaction) {
+        this(data, cleanup, compaction, 0, 0, 0);
+    }
+
+    /** Returns this usage with as much of the compactions' copies as fits into a number of bytes. */
+    public DiskUsage within(long space) {
+        return new DiskUsage(
+                data, cleanup, Math.min(compaction, Math.max(0, space - data - cleanup)), incoming, hints, snapshots);
+    }
 
     public long bytes() {
         return data + cleanup + compaction;
@@ -16,14 +28,20 @@ public record DiskUsage(long data, long cleanup, long compaction) {
 
     /** Returns the part without which an operation fails. */
     public DiskUsage required() {
-        return new DiskUsage(data, cleanup, 0);
+        return within(0);
     }
 
-    DiskUsage plus(DiskUsage other) {
-        return new DiskUsage(data + other.data, cleanup + other.cleanup, compaction + other.compaction);
+    public DiskUsage plus(DiskUsage other) {
+        return new DiskUsage(
+                data + other.data,
+                cleanup + other.cleanup,
+                compaction + other.compaction,
+                incoming + other.incoming,
+                hints + other.hints,
+                snapshots + other.snapshots);
     }
 
-    DiskUsage max(DiskUsage other) {
+    public DiskUsage max(DiskUsage other) {
         return other.bytes() > bytes() ? other : this;
     }
 }

@@ -17,6 +17,9 @@ public interface RewritePacer {
      */
     boolean pace(long bytes, int threads, StorageSettings settings, LongConsumer onEnd);
 
+    /** Ends the running large step, if any, with the bytes that it has copied. */
+    default void end() {}
+
     /** Starts an ordinary slice, and returns the nanoseconds that it takes apart from the disk. */
     default long startSlice(long bytes, int threads, StorageSettings settings) {
         return DiskQueue.nanosFor(bytes, settings.cleanupBytesPerSecond());

@@ -74,7 +74,7 @@ public final class SizedDisk {
     private long oldCopyBytes;
     private long hintBytes;
     private long journaledBytes;
-    private long peak;
+    private DiskUsage peak = DiskUsage.NONE;
     private long requiredPeak;
     private boolean hasRunOutOfSpace;
     private RewritePacer pacer = RewritePacer.NONE;
@@ -195,7 +195,8 @@ public final class SizedDisk {
     }
 
     private DiskUsage certainUsageWith(SizedFiles sstables) {
-        return sstables.usage(table -> !ring.isUncertain(table)).plus(new DiskUsage(besidesSSTables(), 0, 0));
+        return sstables.usage(table -> !ring.isUncertain(table))
+                .plus(new DiskUsage(besidesSSTables(), 0, 0, incoming.bytes(), hintBytes, 0));
     }
 
     private long besidesSSTables() {
@@ -203,9 +204,9 @@ public final class SizedDisk {
     }
 
     /** Returns the highest {@link #usage} since the previous call, as far as these tables have caused it. */
-    public long takePeak() {
-        long highest = Math.max(peak, usage().bytes());
-        peak = 0;
+    public DiskUsage takePeak() {
+        var highest = usage().max(peak);
+        peak = DiskUsage.NONE;
         return highest;
     }
 
@@ -231,7 +232,7 @@ public final class SizedDisk {
         Assertion.DISK_USE_IS_SUM_OF_PARTS.check(
                 used() == parts, "%s bytes are in use, but the files have %s", used(), parts);
         var usage = usage();
-        peak = Math.max(peak, usage.bytes());
+        peak = peak.max(usage);
         requiredPeak = Math.max(requiredPeak, usage.required().bytes());
         while (!peaks.isEmpty() && peaks.lastEntry().getValue().bytes() <= usage.bytes()) {
             peaks.pollLastEntry();

@@ -126,6 +126,7 @@ final class SizedFiles {
     /** Returns the space that the files of some tables take. */
     DiskUsage usage(Predicate<TableId> tables) {
         long copies = rewrites.copied(tables);
+        long inSnapshots = 0;
         long data = 0;
         for (var table : store.tables().values()) {
             data += tables.test(table.id()) ? table.bytes() : 0;
@@ -133,12 +134,12 @@ final class SizedFiles {
         for (var file : obsolete.entrySet()) {
             long bytes = tables.test(file.getKey().table()) ? file.getValue() : 0;
             if (isInSnapshot(file.getKey())) {
-                data += bytes;
+                inSnapshots += bytes;
             } else {
                 copies += bytes;
             }
         }
-        return new DiskUsage(data, isCleaning ? copies : 0, isCleaning ? 0 : copies);
+        return new DiskUsage(data + inSnapshots, isCleaning ? copies : 0, isCleaning ? 0 : copies, 0, 0, inSnapshots);
     }
 
     /** Returns the CPU time of the running rewrites: see {@link TableShape#rewriteCost}. */

@@ -294,6 +294,9 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
         if (disk.incoming().isReceiving(commit.id())) {
             int sstables = disk.commit(commit.id());
             replyAfter(sync(), commit.replyTo(), new StreamStore.Committed(commit.id(), sstables));
+            if (disk.rewrites().hasIdleThread()) {
+                disk.pacer().end(); // the compaction of the new SSTables must not wait for a large step
+            }
             return checkCompactions();
         }
         return this;

@@ -327,7 +327,7 @@ class SizedStorageTest {
                 store,
                 replyTo ->
                         new Maintenance.Cleanup(List.of(new KeyspaceRanges("shop", List.of(range(0, 500)))), replyTo));
-        assertThat(disk.usage()).isEqualTo(new DiskUsage(9 * MIB * 3 / 2, 0, 0));
+        assertThat(disk.usage()).isEqualTo(new DiskUsage(9 * MIB * 3 / 2, 0, 0, 0, 0, 9 * MIB));
 
         tell(store, replyTo -> new Snapshots.Clear("backup", replyTo));
         assertThat(disk.used()).isEqualTo(9 * MIB / 2);

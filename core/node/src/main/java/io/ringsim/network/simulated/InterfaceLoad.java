@@ -2,6 +2,7 @@ package io.ringsim.network.simulated;
 
 import io.ringsim.resource.Arrivals;
 import io.ringsim.resource.Capacity;
+import io.ringsim.resource.QueueDelay;
 import io.ringsim.resource.ResourceQueue;
 import io.ringsim.runtime.BusyTime;
 import io.ringsim.runtime.Randomness;
@@ -50,6 +51,10 @@ final class InterfaceLoad {
     /** Returns the time that a packet waits for background messages, which share its channel's connections. */
     long backgroundWait(long now, Packet packet) {
         return loaded != null && loaded.index() == packet.flow.channel.index() ? background.request(now, 0) - now : 0;
+    }
+
+    QueueDelay delay(long now) {
+        return background.delay(now, capacity.load(), (double) bandwidth.nanosFor(SEGMENT_BYTES), 1);
     }
 
     Capacity.Use use() {

@@ -162,6 +162,14 @@ final class LinkStates {
         return lost;
     }
 
+    double lossProbability(NetworkNode from, NetworkNode to) {
+        double delivered = 1 - between(from, to).quality().loss();
+        for (var impairment : impairments) {
+            delivered *= impairment.links().contains(from.node, to.node) ? 1 - impairment.loss() : 1;
+        }
+        return 1 - delivered;
+    }
+
     boolean corrupts(NetworkNode from, NetworkNode to, LinkRandom random) {
         boolean corrupted = false;
         for (var corruption : corruptions) {

@@ -15,7 +15,7 @@ public final class Route<M extends WireMessage> {
     /** The result of {@link #steadyLatency} if each datagram has to be probed. */
     public static final long VARIABLE = -2;
 
-    private static final int MAX_LOSSES = 10;
+    static final int MAX_LOSSES = 10;
 
     private final Wire wire;
     private final Traffic traffic;

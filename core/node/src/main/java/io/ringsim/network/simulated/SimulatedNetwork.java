@@ -6,6 +6,7 @@ import io.ringsim.network.Network;
 import io.ringsim.network.Traffic;
 import io.ringsim.network.WireMessage;
 import io.ringsim.resource.Capacity;
+import io.ringsim.resource.QueueDelay;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.EventQueue;
@@ -276,11 +277,38 @@ public final class SimulatedNetwork implements Network {
         var uses = new ArrayList<>(List.of(
                 networkNode(from).egress.load.use(),
                 networkNode(to).ingress.load.use()));
-        wire.bottlenecks.stream()
-                .filter(bottleneck -> bottleneck.covers.test(from, to))
-                .map(Bottleneck::use)
-                .forEach(uses::add);
+        uses.addAll(limitsOn(from, to));
         return uses;
+    }
+
+    /** Returns the costs of a byte on the bandwidth limits of a link. Most links have none. */
+    public List<Capacity.Use> limitsOn(NodeId from, NodeId to) {
+        var uses = new ArrayList<Capacity.Use>();
+        for (var bottleneck : wire.bottlenecks) {
+            if (bottleneck.covers.test(from, to)) {
+                uses.add(bottleneck.use());
+            }
+        }
+        return uses;
+    }
+
+    /** Returns a random time in nanoseconds that a message needs on an open link, with retransmissions but without queues. Sends nothing. */
+    public long sampleTransit(NodeId sender, NodeId receiver, long bytes, Randomness random) {
+        var from = networkNode(sender);
+        var to = networkNode(receiver);
+        long nanos = wire.links.between(from, to).sampler().sample(random.nextLong())
+                + Math.max(from.egress.load.bandwidth.nanosFor(bytes), to.ingress.load.bandwidth.nanosFor(bytes));
+        double loss = wire.links.lossProbability(from, to);
+        for (int losses = 0; losses < Route.MAX_LOSSES && random.withProbability(loss); losses++) {
+            nanos += wire.retransmissionTimeout(from, to, losses);
+        }
+        return nanos;
+    }
+
+    /** Returns the wait of a background message at the transmit side or the receive side of a node's network interface. */
+    public QueueDelay delay(NodeId node, boolean sending) {
+        var networkNode = networkNode(node);
+        return (sending ? networkNode.egress.load : networkNode.ingress.load).delay(wire.now());
     }
 
     /**

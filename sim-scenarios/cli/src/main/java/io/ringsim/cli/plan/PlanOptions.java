@@ -11,10 +11,12 @@ import io.ringsim.balance.Topology;
 import io.ringsim.cli.run.PlanRunner;
 import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.ExitCode;
+import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.OutputOptions;
 import io.ringsim.cli.terminal.Outputs;
 import io.ringsim.cli.terminal.ProgressOption;
 import io.ringsim.cli.terminal.Shell;
+import io.ringsim.experiment.Boundary;
 import io.ringsim.file.RequestRates;
 import io.ringsim.file.ScenarioReader;
 import io.ringsim.file.ScenarioWriter;
@@ -43,10 +45,13 @@ import io.ringsim.scenario.generate.ScenarioGenerator;
 import io.ringsim.scenario.generate.ScenarioRing;
 import io.ringsim.setup.TableTraffic;
 import io.ringsim.storage.sized.Compaction;
+import io.ringsim.verdict.Warning;
+import io.ringsim.verdict.WarningKind;
 import io.ringsim.yaml.YamlText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -212,10 +217,18 @@ final class PlanOptions {
     @Mixin
     private OutputOptions output = new OutputOptions();
 
+    /** Whether no count of {@code --count max} has passed. */
+    private boolean hasSearchFailed;
+
     /** Creates the change to plan from the loaded ring, and from its scenario with all options applied. */
     @FunctionalInterface
     interface ChangeFactory {
         Change of(LoadedRing ring, Scenario base);
+
+        /** Returns the changes of 1, 2 and more nodes if the user asks for the largest that works; otherwise none. */
+        default List<Change> counts(LoadedRing ring, Scenario base) {
+            return List.of();
+        }
     }
 
     /** A subcommand of {@code plan}: these options, {@code --ring}, and the options of one operation. */
@@ -257,7 +270,8 @@ final class PlanOptions {
             }
             return options.run(shell, file, (ring, base) -> {
                 RingOptions.requireKeyspaces(ring);
-                return factory.of(ring, base);
+                var counts = factory.counts(ring, base);
+                return counts.isEmpty() ? factory.of(ring, base) : options.largestThatWorks(counts, ring, shell);
             });
         }
     }
@@ -282,7 +296,41 @@ final class PlanOptions {
         forecast.unknowns().forEach(outcome -> unknowns.add(outcome + " (--variations)"));
         new PlanPrinter(forecast, loaded, assumptions(loaded, change), unknowns, runner.report(), shell.terminal())
                 .print(shell, output.format());
-        return forecast.verdict().works() ? ExitCode.OK : ExitCode.FAILED;
+        return forecast.verdict().works() && !hasSearchFailed ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    /** Simulates every change, and prints the boundary. Returns the first change if none works. */
+    private Change largestThatWorks(List<Change> changes, LoadedRing loaded, Shell shell) {
+        var largest = changes.get(0);
+        var trials = new ArrayList<Boundary.Trial>();
+        List<Step> simulated = List.of();
+        Optional<String> failure = Optional.empty();
+        try (var runner = new PlanRunner(shell, progress.style(shell.terminal()), Optional.empty())) {
+            for (var change : changes) {
+                // A change that begins with the steps of one that has failed fails too.
+                if (failure.isEmpty()
+                        || Collections.indexOfSubList(change.scenario().timeline(), simulated) != 0) {
+                    simulated = change.scenario().timeline();
+                    var forecast = Forecast.of(
+                            change.with(withFreeSpace(change.scenario(), loaded)),
+                            loaded,
+                            Forecast.Scope.CLEANUPS,
+                            runner);
+                    failure = forecast.failures().stream()
+                            .findFirst()
+                            .map(Object::toString)
+                            .or(() -> forecast.warnings().stream()
+                                    .filter(warning -> warning.kind() == WarningKind.FAILED_REQUESTS)
+                                    .findFirst()
+                                    .map(Warning::message));
+                }
+                trials.add(new Boundary.Trial(Integer.toString(trials.size() + 1), failure));
+                largest = failure.isEmpty() ? change : largest;
+            }
+        }
+        (output.format() == Format.TEXT ? shell.out() : shell.err()).print(Boundary.of("count", trials) + "\n\n");
+        hasSearchFailed = trials.stream().allMatch(trial -> trial.failure().isPresent());
+        return largest;
     }
 
     /** Rejects the output options before the simulations take their time. */

@@ -5,6 +5,7 @@ import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.data.Amounts;
 import io.ringsim.file.Replications;
 import io.ringsim.input.BadInputException;
+import io.ringsim.input.Units;
 import io.ringsim.plan.Change;
 import io.ringsim.plan.LoadedRing;
 import io.ringsim.plan.Sequences;
@@ -99,8 +100,12 @@ final class PlanSequenceCommands {
             })
     static final class Shrink implements PlanOptions.ChangeFactory {
 
-        @Option(names = "--count", paramLabel = "N", description = "The number of nodes to take out (default: 1).")
-        private int count = 1;
+        @Option(
+                names = "--count",
+                paramLabel = "N",
+                description =
+                        "The number of nodes to take out (default: 1), or max to try each number and plan the largest that works.")
+        private String count = "1";
 
         @Option(names = "--dc", paramLabel = "NAME", description = ONLY_DATACENTER)
         private String dc = "";
@@ -112,10 +117,31 @@ final class PlanSequenceCommands {
 
         @Override
         public Change of(LoadedRing ring, Scenario base) {
+            return of(
+                    ring,
+                    base,
+                    count.equals("max")
+                            ? 1
+                            : Arguments.read("--count", count, text -> Units.count(text, 0, Integer.MAX_VALUE)));
+        }
+
+        @Override
+        public List<Change> counts(LoadedRing ring, Scenario base) {
+            int nodes = count.equals("max")
+                    ? Change.settled(base)
+                            .nodesIn(PlanCommand.datacenter(ring, "--dc", dc))
+                            .size()
+                    : 0;
+            return IntStream.range(1, nodes)
+                    .mapToObj(leaving -> of(ring, base, leaving))
+                    .toList();
+        }
+
+        private Change of(LoadedRing ring, Scenario base, int leaving) {
             String datacenter = PlanCommand.datacenter(ring, "--dc", dc);
             Topology topology = Change.settled(base);
             int nodes = topology.nodesIn(datacenter).size();
-            if (count >= nodes) {
+            if (leaving >= nodes) {
                 throw BadInputException.in(
                         "--count",
                         datacenter + " has only " + Amounts.count(nodes, "node"),
@@ -125,7 +151,7 @@ final class PlanSequenceCommands {
                     "shrink",
                     base,
                     Sequences.shrink(
-                            topology, datacenter, PlanCommand.requireRange("--count", count, nodes - 1), force));
+                            topology, datacenter, PlanCommand.requireRange("--count", leaving, nodes - 1), force));
         }
     }
 

@@ -15,21 +15,18 @@ import java.util.List;
 final class CheckTables {
     private CheckTables() {}
 
-    /** Returns the table of the failed checks, or if asked of all checks, and a summary line. */
-    static String ofRun(RunResult run, boolean isVerbose, Terminal terminal) {
+    /** Returns the table of all checks, the tolerated anomalies and a summary. */
+    static String ofRun(RunResult run, Terminal terminal) {
         if (run.outcome() != RunResult.Verdict.PASSED
                 && run.expectations().isEmpty()
                 && run.invariants().isEmpty()) {
             return "Checks: none ran\n";
         }
-        var summary = "Checks: " + terminal.paint(Color.of(run.outcome()), CheckText.summary(run, isVerbose));
+        var summary = "Checks: " + terminal.paint(Color.of(run.outcome()), CheckText.summary(run));
 
         var failed = terminal.paint(Color.RED, "FAILED");
-        var rows = Checks.rows(run).filter(row -> isVerbose || row.failsRun()).toList();
+        var rows = Checks.rows(run).toList();
         var table = TextTable.of(Checks.table(rows, row -> row.failsRun() ? failed : row.result()));
-        if (!isVerbose) {
-            return (rows.isEmpty() ? "" : table + "\n") + summary + "; --verbose lists them\n";
-        }
         var text = new StringBuilder(table).append('\n');
         var tolerated = run.invariants().stream()
                 .flatMap(check -> CheckText.tolerated(check).stream().map(line -> "  " + check.name() + ": " + line))

@@ -82,7 +82,7 @@ final class ResultsPrinter {
                 .map(Profile::toString)
                 .toList();
         boolean hasLatencies =
-                scenarios.stream().anyMatch(one -> !one.workloads().isEmpty());
+                scenarios.stream().anyMatch(one -> !one.workloads().isEmpty() || one.hasBackgroundTraffic());
         Answer.caveat(profiles, hasLatencies).ifPresent(caveat -> out.print(caveat + "\n"));
     }
 
@@ -111,21 +111,24 @@ final class ResultsPrinter {
 
     /** Prints the failures and regressions, the table, the notes and, if asked, the totals. */
     void print(SuiteResult suite, ResultTable table, boolean hasTotals) {
-        printFindings(suite);
+        var boundaries = table.boundaries();
+        boundaries.forEach(boundary -> out.print(boundary + "\n"));
+        printFindings(suite, !boundaries.isEmpty());
         printTable(table);
         suite.notes().forEach(note -> out.print(note + "\n"));
         out.print(hasTotals ? suite.totals() + "\n" : "");
     }
 
-    /** Prints the failures and regressions. Those of one scenario are limited, so that they do not bury the others. */
-    private void printFindings(SuiteResult suite) {
+    /** Prints the failures and regressions. Those of one scenario are limited, so that they do not bury the others. In a search, a missed bound is a result. */
+    private void printFindings(SuiteResult suite, boolean isSearch) {
         var counts = new LinkedHashMap<String, Integer>();
         for (var finding : suite.findings()) {
             String heading = "\n" + terminal.paint(Color.RED, finding.heading());
             var failure = finding.failure();
             if (failure.isEmpty()) {
                 out.print(heading + "\n" + finding.text().indent(2));
-            } else if (counts.merge(finding.scenario().name(), 1, Integer::sum) <= FAILURES_SHOWN) {
+            } else if (!(isSearch && failure.get().missedBound().isPresent())
+                    && counts.merge(finding.scenario().name(), 1, Integer::sum) <= FAILURES_SHOWN) {
                 out.print(heading + ", " + finding.text() + "\n"
                         + String.join("\n", failure.get().commands()).indent(2)
                         + others(failure.get().seeds()));
@@ -149,7 +152,7 @@ final class ResultsPrinter {
     }
 
     void printReport(Path page) {
-        out.print("Report " + page + "\n");
+        out.print("Report: " + page + "\n");
     }
 
     private static String requests(SweepResult sweep) {

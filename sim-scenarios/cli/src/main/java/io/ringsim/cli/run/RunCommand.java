@@ -28,12 +28,18 @@ import io.ringsim.scenario.generate.ConfigurationGenerator;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The {@code run} command. */
 @Command(
@@ -84,6 +90,13 @@ public final class RunCommand implements Callable<Integer> {
 
     private static final String LOG = "ringsim.log";
 
+    private static final List<Map.Entry<String, String>> TASKS = List.of(
+            Map.entry("Select scenarios", "--name --tag --exclude-tag"),
+            Map.entry("Change a scenario", "--seed --set --until --dry-run"),
+            Map.entry("Try many values or seeds", "--vary --any-pass --seeds --stop-at-first --fresh --keep"),
+            Map.entry("Compare with a baseline", "--baseline --tolerance"),
+            Map.entry("Use more cores or machines", "--jobs --listen --secret-file"));
+
     private final Shell shell;
 
     @Mixin
@@ -109,6 +122,12 @@ public final class RunCommand implements Callable<Integer> {
     private List<String> metrics = new ArrayList<>();
 
     @Option(
+            names = "--any-pass",
+            description =
+                    "Exits with 0 if at least one of the varied values passes, and none loses data. Use it for a search, such as --vary timeline.0.count=1..7.")
+    private boolean needsOnePass;
+
+    @Option(
             names = "--dry-run",
             description =
                     "Validates the scenario and shows its ring and timeline, without running or writing anything.")
@@ -126,7 +145,7 @@ public final class RunCommand implements Callable<Integer> {
     @Option(
             names = {"-v", "--verbose"},
             description =
-                    "Prints every check and tolerated anomaly of a run, or the checks, probes and requests of a sweep. JSON always includes them.")
+                    "Prints the operations, requests, checks and trace hash of a run, or the checks, probes and requests of a sweep. JSON always includes them.")
     private boolean isVerbose;
 
     @Mixin
@@ -134,6 +153,24 @@ public final class RunCommand implements Callable<Integer> {
 
     RunCommand(Shell shell) {
         this.shell = shell;
+    }
+
+    /** Groups the options in the help by task. */
+    @Spec
+    void setSpec(CommandSpec command) {
+        command.usageMessage().sectionMap().put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, help -> {
+            var text = new StringBuilder();
+            var others = new ArrayList<>(command.options());
+            for (var task : TASKS) {
+                var options = Stream.of(task.getValue().split(" ", -1))
+                        .map(command::findOption)
+                        .toList();
+                others.removeAll(options);
+                text.append("\n" + task.getKey() + ":\n" + help.optionListExcludingGroups(options));
+            }
+            others.removeIf(OptionSpec::hidden);
+            return text + "\nControl the output:\n" + help.optionListExcludingGroups(others);
+        });
     }
 
     @Override
@@ -145,6 +182,14 @@ public final class RunCommand implements Callable<Integer> {
         boolean isSweep = isSuite || files.get(0).experiment().isSweep();
         ProgressStyle style = progress.style(shell.terminal());
         sweep.check();
+        if (needsOnePass
+                && (sweep.stopsAtFirst
+                        || files.stream().allMatch(file -> file.variants().size() == 1))) {
+            throw BadInputException.in(
+                    "--any-pass",
+                    "this option needs a run of each of several values",
+                    "add --vary KEY=FROM..TO, and omit --stop-at-first");
+        }
         if (!metrics.isEmpty()) {
             new MetricSelection(metrics).requireAmong(possibleMetrics(files), "--metric");
         }
@@ -192,7 +237,7 @@ public final class RunCommand implements Callable<Integer> {
             if (suite.interrupted()) {
                 return ExitCode.INTERRUPTED;
             }
-            return errorCode == ExitCode.OK ? exitCode(suite) : errorCode;
+            return errorCode == ExitCode.OK ? exitCode(suite, results) : errorCode;
         }
     }
 
@@ -322,7 +367,13 @@ public final class RunCommand implements Callable<Integer> {
         }
     }
 
-    private static int exitCode(SuiteResult suite) {
+    private int exitCode(SuiteResult suite, List<VariantResult> results) {
+        boolean losesData = results.stream()
+                .flatMap(variant -> variant.totals().failures().stream())
+                .anyMatch(group -> group.first().dataLoss().isPresent());
+        if (needsOnePass && !losesData && suite.hasPassInEachFile() && !suite.hasRegression()) {
+            return ExitCode.OK;
+        }
         if (suite.hasFailure() || suite.hasRegression()) {
             return ExitCode.FAILED;
         }

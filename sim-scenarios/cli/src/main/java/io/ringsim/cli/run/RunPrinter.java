@@ -7,26 +7,31 @@ import io.ringsim.cli.terminal.Terminal;
 import io.ringsim.cli.terminal.TextTable;
 import io.ringsim.data.Amounts;
 import io.ringsim.explain.Offender;
-import io.ringsim.history.ResourceUse;
 import io.ringsim.history.RunResult;
+import io.ringsim.history.RunResult.ExpectationRun;
 import io.ringsim.history.RunResult.SessionRun;
+import io.ringsim.host.Profile;
 import io.ringsim.report.Answer;
 import io.ringsim.report.DataTable;
 import io.ringsim.report.LoadTables;
+import io.ringsim.report.PhaseTable;
 import io.ringsim.report.RunJson;
 import io.ringsim.report.StoredRun;
 import io.ringsim.scenario.Expectation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
+import java.util.ArrayList;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Prints the result of a single run. */
 final class RunPrinter {
-    /** The mean utilization from which resources are listed without {@code --verbose}. */
-    private static final double BUSY = 0.1;
+    /** The size of a summary. One with more lines has no blank ones. */
+    private static final int LINES = 20;
+
+    private static final int COLUMNS = 100;
 
     /** Times of a minute or more are printed in whole seconds, which hide the length of a shorter operation. */
     private static final Duration BRIEF = Duration.ofSeconds(10);
@@ -56,55 +61,100 @@ final class RunPrinter {
 
     /** Prints the outcome, and the commands that examine a failure, to standard error. */
     void printSummary(RunResult result) {
-        explainCommand(result).ifPresent(command -> shell.printErr("Explain " + command));
+        explainCommand(result).ifPresent(command -> shell.printErr("Explain: " + command));
         shell.printErr(summaryLine(result, Terminal.NONE));
     }
 
     private void text(RunResult result) {
-        var text = new StringBuilder();
-        text.append(result.scenario())
-                .append(", seed ")
-                .append(result.seed())
-                .append(": ")
-                .append(shell.terminal().verdict(result.outcome()));
-        if (!result.summary().isEmpty()) {
-            text.append(", ").append(result.summary());
-        }
-        text.append('\n');
-        Answer.of(result).forEach(line -> text.append(answerLine(line)));
-        text.append('\n');
-        for (RunResult.OperationRun operation : result.operations()) {
-            operation(operation, result, text);
-        }
-        text.append(result.operations().isEmpty() || isVerbose ? "" : "\n");
+        var blocks = new ArrayList<String>();
+        blocks.add(headline(result));
+        blocks.add(expectations(result));
+        var phases = PhaseTable.of(result);
+        blocks.add(phases.rows().isEmpty() ? "" : TextTable.of(phases).indent(2));
+        var lines = isVerbose ? Answer.of(result) : Answer.brief(result);
+        blocks.add(lines.stream().map(this::answerLine).collect(Collectors.joining()));
+        blocks.add(isVerbose ? details(result) : "");
+        blocks.add(closing(result));
+        blocks.removeIf(String::isEmpty);
+        var spaced = String.join("\n", blocks);
+        shell.out()
+                .print(shell.terminal()
+                        .fit(isVerbose || spaced.lines().count() <= LINES ? spaced : String.join("", blocks)));
+    }
 
-        result.clients().ifPresent(clients -> text.append(ClientTable.of(clients)));
-        resources(result.resources(), text);
-        var warnings = Answer.otherWarnings(result);
-        warnings.forEach(warning -> text.append("Warning: " + warning + "\n"));
-        text.append(warnings.isEmpty() ? "" : "\n");
-        text.append(CheckTables.ofRun(result, isVerbose, shell.terminal()));
-        Answer.caveat(result).ifPresent(caveat -> text.append(caveat).append('\n'));
-        text.append("Virtual time ").append(Amounts.duration(result.virtualTime()));
-        text.append(", wall time ").append(Amounts.duration(result.wallTime()));
-        text.append(", ")
-                .append(Amounts.count(result.events()))
-                .append(" events")
-                .append(result.traceHash().isEmpty() ? "" : ", trace " + result.traceHash());
-        Path report = folder.apply(result).resolve("report.html");
-        text.append('\n')
-                .append(Files.exists(report) ? "Report " + report : "No HTML report in " + folder.apply(result))
-                .append('\n');
-        explainCommand(result)
-                .ifPresent(command -> text.append("Explain ").append(command).append('\n'));
-        text.append(summaryLine(result, shell.terminal())).append('\n');
-        shell.out().print(shell.terminal().fit(text));
+    private String headline(RunResult result) {
+        var profile = result.profile()
+                .map(name -> (name.equals(Profile.RINGSIM.toString()) ? "profile " : "Cassandra ") + name + ", ");
+        return result.scenario() + ": " + shell.terminal().verdict(result.outcome())
+                + (result.summary().isEmpty() ? "" : ", " + result.summary()) + " (" + profile.orElse("") + "seed "
+                + result.seed() + ")\n";
+    }
+
+    /** Lists the expectations, and the failed invariants that the headline does not name. */
+    private String expectations(RunResult run) {
+        var rows = new ArrayList<>(Answer.expectations(run));
+        for (var check : run.invariants()) {
+            if (check.failsRun() && !run.failedCheck().equals(Optional.of(check))) {
+                rows.add(new ExpectationRun(
+                        check.name(), false, check.findings().get(0).headline(), Optional.empty()));
+            }
+        }
+        int statusWidth =
+                rows.stream().mapToInt(row -> status(row).length()).max().orElse(0);
+        int titleWidth = rows.stream()
+                .mapToInt(row -> row.name().length())
+                .filter(length -> length < COLUMNS / 2)
+                .max()
+                .orElse(1);
+        var text = new StringBuilder();
+        for (var row : rows) {
+            var status = shell.terminal()
+                    .paint(
+                            row.passed() ? Color.GREEN : Color.RED,
+                            String.format("%-" + statusWidth + "s", status(row)));
+            text.append(wrapped(
+                    String.format("  %s  %-" + titleWidth + "s  %s", status, row.name(), row.detail())
+                            .stripTrailing(),
+                    statusWidth + titleWidth + 6));
+        }
+        return text.toString();
+    }
+
+    private static String status(ExpectationRun expectation) {
+        return expectation.passed() ? "ok" : expectation.failsRun() ? "FAILED" : "skipped";
     }
 
     private String answerLine(Answer.Line line) {
-        var warning = line.isWarning() ? shell.terminal().paint(Color.YELLOW, "Warning:") + " " : "";
         var label = String.format("  %-14s", line.label());
-        return shell.terminal().wrap(label + warning + line.text(), " ".repeat(label.length())) + "\n";
+        return wrapped(
+                (line.isWarning() ? shell.terminal().paint(Color.YELLOW, label) : label) + line.text(), label.length());
+    }
+
+    private String wrapped(String line, int indent) {
+        return shell.terminal().wrap(line, " ".repeat(indent), isVerbose ? Integer.MAX_VALUE : COLUMNS) + "\n";
+    }
+
+    private String details(RunResult result) {
+        var text = new StringBuilder();
+        result.operations().forEach(operation -> operation(operation, result, text));
+        result.clients().ifPresent(clients -> text.append(ClientTable.of(clients)));
+        text.append(result.resources().isEmpty() ? "" : TextTable.of(LoadTables.resources(result.resources())) + "\n");
+        return text + CheckTables.ofRun(result, shell.terminal()) + "Virtual time "
+                + Amounts.duration(result.virtualTime()) + ", wall time " + Amounts.duration(result.wallTime()) + ", "
+                + Amounts.count(result.events()) + " events"
+                + (result.traceHash().isEmpty() ? "" : ", trace " + result.traceHash()) + "\n";
+    }
+
+    private String closing(RunResult result) {
+        var text = new StringBuilder();
+        Answer.otherWarnings(result).forEach(warning -> text.append(wrapped("Warning: " + warning, 2)));
+        Answer.caveat(result).ifPresent(caveat -> text.append(wrapped(caveat, 2)));
+        Path report = folder.apply(result).resolve("report.html");
+        text.append(Files.exists(report) ? "Report: " + report : "No HTML report in " + folder.apply(result))
+                .append('\n');
+        explainCommand(result).ifPresent(command -> text.append("Explain: " + command + "\n"));
+        return text
+                + (result.outcome() == RunResult.Verdict.PASSED ? "" : summaryLine(result, shell.terminal()) + "\n");
     }
 
     private void operation(RunResult.OperationRun operation, RunResult run, StringBuilder text) {
@@ -127,9 +177,7 @@ final class RunPrinter {
             text.append(": ").append(operation.reason());
         }
         text.append('\n');
-        if (!isVerbose) {
-            return;
-        }
+
         if (!operation.limits().isEmpty()) {
             text.append("  Limited by ").append(Answer.limits(operation, run)).append('\n');
         }
@@ -147,14 +195,6 @@ final class RunPrinter {
                     .count("Retries", SessionRun::retries)));
         }
         text.append('\n');
-    }
-
-    private void resources(List<ResourceUse> resources, StringBuilder text) {
-        if (resources.stream()
-                .anyMatch(use ->
-                        isVerbose || use.mean() >= BUSY || !use.saturated().isZero())) {
-            text.append(TextTable.of(LoadTables.resources(resources))).append('\n');
-        }
     }
 
     private static Color color(RunResult.OperationRun operation) {

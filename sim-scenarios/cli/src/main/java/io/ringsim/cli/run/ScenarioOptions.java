@@ -14,7 +14,6 @@ import io.ringsim.input.Units;
 import io.ringsim.report.FolderFiles;
 import io.ringsim.report.StoredRun;
 import io.ringsim.runtime.SeedRange;
-import io.ringsim.scenario.Limits;
 import io.ringsim.storage.disk.PlatformFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -59,7 +58,7 @@ final class ScenarioOptions {
             names = "--vary",
             paramLabel = "KEY=A,B,C",
             description =
-                    "Runs a sweep: one variant for each value, all with the same seeds. Repeat it to run every combination.")
+                    "Runs a sweep: one variant for each value, all with the same seeds. A value can be a range: 1..7, or 100GiB..200GiB:20GiB with a step. Repeat it to run every combination.")
     private List<String> varied = new ArrayList<>();
 
     @Option(names = "--until", paramLabel = "TIME", description = "Stops the run at this virtual time.")
@@ -135,8 +134,8 @@ final class ScenarioOptions {
             return experiment;
         }
         Duration end = Arguments.read("--until", until, ScenarioOptions::endTime);
-        return experiment.map(scenario ->
-                scenario.withLimits(new Limits(end, scenario.limits().events())));
+        return experiment.map(scenario -> scenario.withLimits(
+                scenario.limits().with(end, scenario.limits().events())));
     }
 
     private static void check(String file, Experiment experiment, boolean isDryRun) {

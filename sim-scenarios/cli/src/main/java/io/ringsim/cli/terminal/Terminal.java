@@ -78,13 +78,16 @@ public record Terminal(boolean outIsTerminal, boolean errIsTerminal, int columns
 
     /** Wraps one line between words, if standard output is a terminal. The further lines start with the indent. */
     public String wrap(String row, String indent) {
-        if (!outIsTerminal) {
-            return row;
-        }
+        return wrap(row, indent, Integer.MAX_VALUE);
+    }
+
+    /** Like {@link #wrap(String, String)}, but any output has at most the given number of columns. */
+    public String wrap(String row, String indent, int columnsMax) {
+        int width = outIsTerminal ? Math.min(columns, columnsMax) : columnsMax;
         var text = new StringBuilder();
         int column = 0;
         for (var word : row.split("(?<=\\S)(?= )", -1)) {
-            if (column > 0 && column + Color.strip(word).length() > columns) {
+            if (column > 0 && column + Color.strip(word).length() > width) {
                 text.append('\n');
                 word = indent + word.strip();
                 column = 0;

@@ -76,7 +76,7 @@ class OperatorPlansTest {
                 "replace --node n --replaced 10.198.3.62 --ring @31-scylla-down-no-underline-1.6.txt --replication SimpleStrategy:3 | will work, with risks | replace_address_first_boot=10.198.3.62",
                 "remove --node 10.9.247.32 --ring @05-two-dc-one-down-1.0.txt --replication NetworkTopologyStrategy:3 | will work, with risks | LOCAL_QUORUM in DC2 works, but",
                 "shrink --free 10GiB" + SIX + " | will fail | Not enough disk space for stream",
-                "shrink --free 80GiB" + SIX + " | will work, with risks | but compaction may need",
+                "shrink --free 80GiB" + SIX + " | will work, with risks | but a major compaction may need",
                 "add --free 1GiB,new=1TiB" + SIX + " | will fail | cleanup needs",
                 "add --profile 4.0" + SIX + " | will work | nodetool setstreamthroughput 800"
             })

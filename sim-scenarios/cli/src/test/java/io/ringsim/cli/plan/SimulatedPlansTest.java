@@ -164,11 +164,12 @@ class SimulatedPlansTest {
         var warnings = json(text, "-").get("warnings");
         var run = CommandResult.with("run", file.toString(), "--out", folder.toString());
 
-        assertThat(warnings.toString()).contains("but compaction may need");
+        assertThat(warnings.toString()).contains("but a major compaction may need");
         assertThat(warnings)
                 .allSatisfy(warning -> assertThat(run.out())
-                        .contains("Warning: " + warning.get("message").asText()));
-        assertThat(folder.resolve("latest/report.html")).content().contains("but compaction may need");
+                        .containsIgnoringWhitespaces(
+                                "Warning: " + warning.get("message").asText()));
+        assertThat(folder.resolve("latest/report.html")).content().contains("but a major compaction may need");
     }
 
     @Test

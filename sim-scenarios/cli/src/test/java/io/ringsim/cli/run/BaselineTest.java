@@ -71,7 +71,7 @@ class BaselineTest {
         var slower = run(1, file, "slower", seeds, "--set=model.stream_throughput_outbound=830KiB/s");
 
         assertThat(harmless.out())
-                .containsPattern("clients.*p99 .*undecided, too few requests")
+                .containsPattern("p99 .*undecided, too few requests")
                 .contains("clients from 2 to 3");
         var regression = """
                 regressed
@@ -83,7 +83,7 @@ class BaselineTest {
         assertThat(compare("base", "harmless").exitCode()).isZero();
         assertThat(compare("base/latest", "slower/latest").out())
                 .containsPattern(regression)
-                .containsOnlyOnce("disk_used")
+                .containsOnlyOnce("Fullest disk")
                 .contains("Left out: ")
                 .doesNotContain("clients.p95");
         assertThat(compare("base/latest", "harmless/latest").exitCode()).isZero();

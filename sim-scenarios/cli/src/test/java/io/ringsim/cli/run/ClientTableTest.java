@@ -6,6 +6,7 @@ import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.history.RequestCounts;
 import io.ringsim.history.RunResult;
 import io.ringsim.history.RunWarnings;
+import io.ringsim.metric.DeclaredRequests;
 import io.ringsim.verdict.Warning;
 import io.ringsim.workload.MeasuredRequest;
 import io.ringsim.workload.RequestType;
@@ -51,7 +52,7 @@ class ClientTableTest {
                         0));
             }
         }
-        return RunResult.ClientsRun.of(measured, List.of(), List.of(requests));
+        return RunResult.ClientsRun.of(measured, DeclaredRequests.NONE, List.of(), List.of(requests));
     }
 
     @Test

@@ -139,9 +139,7 @@ class ExperimentTest {
         var run = CommandResult.with("run", file.toString(), "--out=" + folder, delay, "-Fndjson")
                 .json();
 
-        assertThat(table.out())
-                .containsPattern(
-                        "bootstrap.duration +clients.during.bootstrap-n4.p99 +clients.during.bootstrap-n4.error_rate ");
+        assertThat(table.out()).containsPattern("Bootstrap time +Fullest disk +p99 during bootstrap-n4 +Error rate ");
         assertThat(run.at("/metrics/clients.p99_ms").asDouble())
                 .isEqualTo(Duration.parse(run.at("/clients/total/p99").asText()).toNanos() / 1e6);
         assertThat(ScenarioMetrics.of(ScenarioReader.read(file)))
@@ -221,7 +219,7 @@ class ExperimentTest {
                         Files.readString(folder.resolve("grow/experiment.html"))))
                 .allMatch(text -> text.contains("was overloaded"));
         assertThat(Files.readString(links("grow/experiment.html").get(1)))
-                .contains("Background traffic: 900,000 requests per second");
+                .contains("under 900,000 background requests/s");
     }
 
     @Tag("full")
@@ -404,7 +402,7 @@ class ExperimentTest {
 
         assertThat(CommandResult.with("compare", first, second).out())
                 .contains("model.ring_delay from 8s to 13s")
-                .containsPattern("bootstrap.duration +50s +55s +\\+5s +\\+10%")
+                .containsPattern("Bootstrap time +50s +55s +\\+5s +\\+10%")
                 .doesNotContain("tokens");
         assertThat(CommandResult.with("compare", first, second, "-Fcsv").out())
                 .contains("metric,bootstrap.duration_s,50,55,5,10\n", "metric,streamed_bytes,0,0,0,\n");
@@ -423,7 +421,7 @@ class ExperimentTest {
         Files.writeString(file, SCENARIO + VARIANTS + "seeds: 12..13");
 
         assertThat(run("--vary=timeline.0.at=3s,4s").out())
-                .containsPattern("variant +timeline.0.at +Runs +bootstrap.duration")
+                .containsPattern("variant +timeline.0.at +Runs +Bootstrap time")
                 .containsPattern("short +3s +1 passed, 1 failed +22s")
                 .containsPattern("long +4s +1 passed, 1 failed +32s")
                 .contains("grow (long, timeline.0.at=4s), seed 13: failed");
@@ -447,7 +445,7 @@ class ExperimentTest {
                 .endsWith("grow.yaml --set variant=long");
         Path inSweep = latest();
 
-        assertThat(run("--set=variant=long").out()).startsWith("grow, seed 42: passed");
+        assertThat(run("--set=variant=long").out()).startsWith("grow: passed");
         assertThat(latest()).isEqualTo(inSweep);
         assertThat(run("--set=variant=long", "--baseline=" + folder).out()).doesNotContain("(new)");
         assertThat(latest()).isEqualTo(inSweep);

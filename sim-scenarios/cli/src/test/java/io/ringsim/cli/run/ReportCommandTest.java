@@ -60,7 +60,7 @@ class ReportCommandTest {
     void printsTheReportWhenNoFileIsGiven() {
         assertThat(report()).isZero();
         assertThat(out.toString(StandardCharsets.UTF_8))
-                .contains("quiet, seed 7: passed", "Report " + directory.resolve("out/quiet/7/report.html"));
+                .contains("quiet: passed", "Report: " + directory.resolve("out/quiet/7/report.html"));
     }
 
     @Test
@@ -88,7 +88,7 @@ class ReportCommandTest {
         try (var unfinished = RunFolder.open(directory.resolve("out"), "died", 7, "")) {
             assertThat(report()).isZero();
             assertThat(out.toString(StandardCharsets.UTF_8))
-                    .contains("Checks: none ran", "No HTML report in " + unfinished.path())
+                    .contains("Not checked   all invariants", "No HTML report in " + unfinished.path())
                     .doesNotContain("report.html", "Detail");
         }
     }

@@ -80,7 +80,7 @@ class RunCommandTest {
     @Test
     void aPassingRunSummarizesItsChecksUnlessItIsVerbose() {
         assertThat(run(SMALL, "--seed", "2").out())
-                .contains("Checks: 1 passed, 1 skipped (every replica holds its ranges), 1 anomaly tolerated;")
+                .contains("Not checked   every replica holds its ranges")
                 .doesNotContain("3 views");
         assertThat(run(SMALL, "--seed", "2", "--verbose").out())
                 .containsPattern("same ring view +passed +3 views")
@@ -169,7 +169,7 @@ class RunCommandTest {
                 .hasSizeLessThan(10)
                 .last()
                 .asString()
-                .startsWith("Report ");
+                .startsWith("Report: ");
         assertThat(run(SMALL, "--seeds", "11..13").out())
                 .containsSubsequence("2 passed, 1 failed", "seed 13: failed", "--seed 13")
                 .doesNotContain("Check");
@@ -255,7 +255,7 @@ class RunCommandTest {
     @Test
     void aSingleFileAcceptsTheOptionsOfASuite() {
         CommandResult unkept = run(SMALL, "--keep", "0");
-        assertThat(unkept.out()).startsWith("small, seed 42: passed");
+        assertThat(unkept.out()).startsWith("small: passed");
         assertThat(folder.resolve("out/small/42")).doesNotExist();
 
         CommandResult ran = run(SMALL, "--jobs", "3", "--fresh", "--stop-at-first", "--keep", "2");
@@ -309,8 +309,8 @@ class RunCommandTest {
 
     @Test
     void runsARealSimulation() {
-        CommandResult ran =
-                CommandResult.with("run", SMALL, "--out", folder.resolve("out").toString());
+        CommandResult ran = CommandResult.with(
+                "run", SMALL, "-v", "--out", folder.resolve("out").toString());
         CommandResult again = CommandResult.with(
                 "run",
                 folder.resolve("out/small/42/scenario.lock.yaml").toString(),

@@ -3,11 +3,15 @@ package io.ringsim.check.expectation;
 import io.ringsim.data.Amounts;
 import io.ringsim.history.Risks;
 import io.ringsim.input.Units;
+import io.ringsim.metric.Bound;
+import io.ringsim.metric.Measurements;
 import io.ringsim.metric.Metric;
 import io.ringsim.metric.MetricQuery;
 import io.ringsim.metric.MetricTable;
 import io.ringsim.metric.Period;
 import io.ringsim.metric.Reading;
+import io.ringsim.metric.RequestGroup;
+import io.ringsim.metric.RequestStatistic;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Expectation.Finding;
@@ -17,12 +21,14 @@ import io.ringsim.verdict.Warning;
 import io.ringsim.workload.RunningWorkload;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.stream.Stream;
 
 /**
  * Expects a metric to be within bounds. It fails if the run has no value for the metric. {@link ThresholdReader} reads
- * its long form and its short forms.
+ * its long form and its short forms. An SLO must also hold in each phase, at the end, and for the workloads alone.
  *
  * @param metric the name of the metric
  * @param min the inclusive lower bound, as the file has it; its unit selects among metrics of one name
@@ -55,10 +61,19 @@ public record MetricThreshold(
 
     /** Returns a warning if this is an upper bound on the peak disk use that holds, but not with all SSTable sizes. */
     public Optional<Warning> uncertainty(Observations run) {
-        if (max.isEmpty() || !query(run.measurements().table()).metric().name().equals("disk_used.peak")) {
+        var query = query(run.measurements().table());
+        if (max.isEmpty() || !query.metric().name().endsWith(MetricTable.PEAK_DISK)) {
             return Optional.empty();
         }
-        var worst = new MetricThreshold(MetricTable.WORST_DISK, Optional.empty(), max, selector, node, Optional.empty())
+        var worst = new MetricThreshold(
+                        MetricTable.WORST_DISK,
+                        Optional.empty(),
+                        max,
+                        selector,
+                        Optional.of(query.subject())
+                                .filter(name -> !name.isEmpty())
+                                .map(NodeId::new),
+                        Optional.empty())
                 .evaluate(run);
         if (worst.holds() || !evaluate(run).holds()) {
             return Optional.empty();
@@ -88,6 +103,63 @@ public record MetricThreshold(
                 .anyMatch(statistic -> statistic.needsEveryRequest(window.isPresent()));
     }
 
+    @Override
+    public boolean isOfMetric() {
+        return true;
+    }
+
+    /** Returns whether the metric is p99.9 or the maximum of the latency. */
+    public boolean isOfFarTail() {
+        return MetricTable.BUILT_IN.find(metric).stream()
+                .flatMap(query -> query.row().statistic().stream())
+                .anyMatch(statistic -> statistic == RequestStatistic.P999 || statistic == RequestStatistic.MAX);
+    }
+
+    /** Returns the bound that must hold in each phase: that of an SLO which names no period of its own. */
+    private Optional<Double> boundOfPhases(MetricQuery query) {
+        boolean namesPeriod =
+                window.isPresent() || query.groups().keySet().stream().anyMatch(RequestGroup.Dimension::isPhase);
+        return boundOfSlo(query).filter(any -> !namesPeriod);
+    }
+
+    private Optional<Double> boundOfSlo(MetricQuery query) {
+        return query.row()
+                .statistic()
+                .flatMap(statistic -> switch (statistic) {
+                    case MEAN, P50, P95, P99, P999, ERROR_RATE -> max;
+                    case AVAILABILITY -> min;
+                    default -> Optional.<String>empty();
+                })
+                .map(query::parse);
+    }
+
+    /** Returns the value of the worst phase, and names the phases that have too few requests. The other bound applies to the whole run. */
+    private Reading inWorstPhase(MetricQuery query, Reading whole, double bound, Measurements run) {
+        int sign = query.metric().direction() == Metric.Direction.LOWER_IS_BETTER ? 1 : -1;
+        boolean missesOtherBound = excess(query, whole.value()) > ROUNDING && sign * whole.value() < sign * bound;
+        var worst = whole;
+        var unchecked = new StringJoiner(" or ", "; not checked ", " (too few requests)").setEmptyValue("");
+        var readings = query.readPhases(bound, run);
+        boolean differ = readings.values().stream().anyMatch(one -> one.hasValue() && one.value() != whole.value());
+        for (var entry : readings.entrySet()) {
+            var phase = entry.getKey();
+            var reading = entry.getValue();
+            if (!reading.hasValue()) {
+                unchecked.add(phase.word());
+            } else if (!missesOtherBound && differ && sign * reading.value() >= sign * worst.value()) {
+                var from = Objects.requireNonNull(run.phases().get(phase)).from();
+                worst = new Reading(
+                        reading.value(), (reading.detail() + " " + phase.describe()).strip(), Optional.of(from));
+            }
+        }
+        if (excess(query, worst.value()) <= ROUNDING) {
+            worst = query.readFinalState(run)
+                    .filter(last -> sign * (last.value() - bound) > ROUNDING)
+                    .orElse(worst);
+        }
+        return new Reading(worst.value(), worst.detail() + unchecked, worst.at());
+    }
+
     /** Returns whether the verdict depends on a gauge's value in each window. The highest peak is the same without windows. */
     boolean needsEveryUpdate() {
         boolean isHighestPeak = min.isEmpty()
@@ -108,6 +180,18 @@ public record MetricThreshold(
     @Override
     public Finding evaluate(Observations run) {
         var measurements = run.measurements();
+        var ofAll = evaluate(run, measurements, "");
+        boolean isSlo = (min.isEmpty() || max.isEmpty())
+                && boundOfSlo(query(measurements.table())).isPresent();
+        if (!ofAll.holds() || !isSlo || measurements.declared().series().isEmpty()) {
+            return ofAll;
+        }
+        // Declared traffic outweighs a workload by far, and would hide all its failures.
+        var ofWorkloads = evaluate(run, measurements.withoutDeclared(), "; in the workloads");
+        return ofWorkloads.missed().isPresent() ? ofWorkloads : ofAll;
+    }
+
+    private Finding evaluate(Observations run, Measurements measurements, String suffix) {
         var query = query(measurements.table());
         var reading = query.read(measurements);
         if (window.isPresent()) {
@@ -115,8 +199,17 @@ public record MetricThreshold(
             query.slide(window.get(), measurements, worst::add);
             reading = worst.reading;
         }
+        var ofPhases = boundOfPhases(query);
+        if (ofPhases.isPresent()
+                && reading.hasValue()
+                && (measurements.phases().size() > 1
+                        || !measurements.extension().isEmpty())) {
+            reading = inWorstPhase(query, reading, ofPhases.get(), measurements);
+        }
         boolean isOfClients = query.row().source() == MetricTable.Source.REQUESTS;
-        boolean isComplete = isOfClients && run.clients().stream().allMatch(RunningWorkload::isDone);
+        boolean isComplete = isOfClients
+                && measurements.declared().series().isEmpty()
+                && run.clients().stream().allMatch(RunningWorkload::isDone);
         if (!reading.hasValue()) {
             return new Finding(name(), false, !isComplete, "no value, because " + reading.detail());
         }
@@ -133,9 +226,19 @@ public record MetricThreshold(
             boolean isLatency = query.metric().unit() == Metric.Unit.MILLISECONDS;
             var latency =
                     isLatency ? Optional.of(Duration.ofNanos(Math.round(bound * 1e6))) : Optional.<Duration>empty();
-            missed = isOfClients ? Optional.of(new MissedThreshold(metric, latency)) : missed;
+            boolean isWorse = isAbove == (query.metric().direction() == Metric.Direction.LOWER_IS_BETTER);
+            missed = isOfClients && isWorse ? Optional.of(new MissedThreshold(metric, latency)) : missed;
         }
-        var detail = (text + " " + reading.detail()).strip();
+        var detail = (text + " " + reading.detail()).strip().replace(" ;", ";") + suffix;
+        var gap = query.timeWithoutCoordinator(measurements);
+        if (gap.toSeconds() > 0 && holds) {
+            return new Finding(
+                    name(),
+                    false,
+                    false,
+                    "no value for " + Amounts.duration(gap)
+                            + ", because the datacenter had no coordinator; remove dc to judge clients that fail over");
+        }
         var decided = holds ? Optional.<Duration>empty() : reading.at();
         return new Finding(name(), holds, !isComplete && !staysOutside, detail, decided, Optional.empty(), missed);
     }
@@ -161,11 +264,32 @@ public record MetricThreshold(
         }
     }
 
+    /** Returns the bounds, as reports show them. */
+    public Bound bound(MetricTable table) {
+        var query = query(table);
+        var values = Stream.concat(min.stream(), max.stream()).map(query::parse).toList();
+        var prefix = node.filter(any -> query.isOfDiskSpace())
+                .map(id -> "node." + id + ".")
+                .orElse("");
+        var column = prefix + query.namedMetric().column();
+        return new Bound(
+                name(),
+                name(MetricTable.titleOf(metric)).replace("moved of", "moved to"),
+                column,
+                values,
+                query.subject(),
+                query.isOfDiskSpace());
+    }
+
     private String name() {
+        return name(metric);
+    }
+
+    private String name(String subject) {
         var bounds = min.isPresent() && max.isPresent()
                 ? min.get() + " to " + max.get()
                 : max.map(most -> "at most " + most).orElseGet(() -> "at least " + min.orElseThrow());
-        return metric + node.map(id -> " of " + id).orElse("") + selector + " " + bounds
+        return subject + node.map(id -> " of " + id).orElse("") + selector + " " + bounds
                 + window.map(length -> " in every " + Units.formatDuration(length))
                         .orElse("");
     }

@@ -1,6 +1,7 @@
 package io.ringsim.check.expectation;
 
 import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.data.TableId;
 import io.ringsim.input.MalformedTextException;
 import io.ringsim.input.Suggestion;
 import io.ringsim.metric.RequestGroup.Dimension;
@@ -9,6 +10,7 @@ import io.ringsim.scenario.CqlStep;
 import io.ringsim.scenario.ScenarioSymbols;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.syntax.Form;
+import io.ringsim.setup.TableTraffic;
 import io.ringsim.workload.RequestType;
 import io.ringsim.workload.Workload;
 import io.ringsim.yaml.InlineYaml;
@@ -17,6 +19,7 @@ import io.ringsim.yaml.MappingSchema;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -67,7 +70,7 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
     /** Reads the selector, and reports an error if no request of the scenario can match it. */
     private static Optional<RequestSelector> read(Keys keys, ScenarioSymbols symbols) {
         var groups = new TreeMap<Dimension, String>();
-        var possible = possible(symbols.timeline(), symbols.workloads(), symbols.datacenters());
+        var possible = possible(symbols.timeline(), symbols.workloads(), symbols.traffic(), symbols.datacenters());
         for (var by : DIMENSIONS) {
             keys.read(
                             key(by),
@@ -151,14 +154,23 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
     }
 
     /** Returns the workloads, request types, levels or datacenters that the requests of a scenario can have. */
-    static List<String> names(Dimension by, List<Step> timeline, List<Workload> workloads, List<String> datacenters) {
-        return possible(timeline, workloads, datacenters).stream()
+    static List<String> names(
+            Dimension by,
+            List<Step> timeline,
+            List<Workload> workloads,
+            Map<TableId, TableTraffic> traffic,
+            List<String> datacenters) {
+        return possible(timeline, workloads, traffic, datacenters).stream()
                 .map(one -> one.of(by))
                 .distinct()
                 .toList();
     }
 
-    private static List<Possible> possible(List<Step> timeline, List<Workload> workloads, List<String> datacenters) {
+    private static List<Possible> possible(
+            List<Step> timeline,
+            List<Workload> workloads,
+            Map<TableId, TableTraffic> traffic,
+            List<String> datacenters) {
         var all = new ArrayList<Possible>();
         if (!CqlStep.of(timeline).isEmpty()) {
             for (var type : List.of(RequestType.WRITE, RequestType.READ, RequestType.SCAN, RequestType.SCHEMA)) {
@@ -166,6 +178,14 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
                         all.add(new Possible(CqlStep.WORKLOAD, type, ConsistencyLevel.QUORUM, datacenter)));
             }
         }
+        traffic.forEach((table, declared) -> {
+            for (var type : List.of(RequestType.READ, RequestType.WRITE)) {
+                if ((type.isWrite() ? declared.writes() : declared.reads()).peak() > 0) {
+                    datacenters.forEach(
+                            datacenter -> all.add(new Possible(table.toString(), type, declared.level(), datacenter)));
+                }
+            }
+        });
         for (var workload : workloads) {
             var homes = new ArrayList<>(workload.datacenter().map(List::of).orElse(datacenters));
             for (var step : timeline) {

@@ -1,10 +1,13 @@
 package io.ringsim.check.expectation;
 
+import io.ringsim.data.TableId;
 import io.ringsim.history.RunResult;
 import io.ringsim.metric.Metric;
+import io.ringsim.metric.MetricQuery;
 import io.ringsim.metric.MetricTable;
 import io.ringsim.metric.MetricTable.Source;
 import io.ringsim.metric.RequestGroup.Dimension;
+import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.CqlStep;
 import io.ringsim.scenario.CustomMetric;
 import io.ringsim.scenario.KeyspaceSpec;
@@ -14,10 +17,12 @@ import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.ScenarioSymbols;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.syntax.KeyType;
+import io.ringsim.setup.TableTraffic;
 import io.ringsim.workload.Workload;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** The metrics that the runs of a scenario can have, so that their names are checked before anything runs. */
@@ -30,7 +35,13 @@ public final class ScenarioMetrics {
         var datacenters = scenario.ring().datacenters().stream()
                 .map(RingSpec.Datacenter::name)
                 .toList();
-        var subjects = subjects(scenario.timeline(), scenario.workloads(), datacenters, keyspaces);
+        var subjects = subjects(
+                scenario.timeline(),
+                scenario.workloads(),
+                KeyspaceSpec.trafficOf(scenario.keyspaces()),
+                datacenters,
+                keyspaces,
+                scenario.locations().keySet());
         boolean hasClients = !subjects.groups().isEmpty();
         return CustomMetric.tableOf(scenario.metrics()).all(subjects).stream()
                 .filter(metric -> hasClients || !metric.name().startsWith("clients."))
@@ -55,33 +66,61 @@ public final class ScenarioMetrics {
      */
     public static String require(String name, ScenarioSymbols symbols) {
         var found = symbols.metrics().find(name);
-        boolean hasClients =
-                symbols.hasClients() || !CqlStep.of(symbols.timeline()).isEmpty();
+        boolean hasClients = symbols.hasClients()
+                || symbols.hasBackgroundTraffic()
+                || !CqlStep.of(symbols.timeline()).isEmpty();
         KeyType.require(
                 hasClients || found.isEmpty() || found.get(0).row().source() != Source.REQUESTS,
                 "the scenario has no clients, so no request can be measured",
-                "add a workload, or use another metric");
+                "give a table reads: or writes:, add a workload, or use another metric");
         symbols.metrics().require(name, subjects(symbols));
         return name;
     }
 
+    /**
+     * Returns a query, unless it is a share of a disk whose capacity the scenario does not give.
+     *
+     * @throws io.ringsim.input.MalformedTextException in that case
+     */
+    public static MetricQuery requireCapacity(MetricQuery query, ScenarioSymbols symbols) {
+        KeyType.require(
+                !query.isOfDiskSpace() || query.metric().unit() != Metric.Unit.PERCENT || symbols.hasDiskCapacity(),
+                "a percentage of " + query.metric().name() + " needs the capacity of the disks",
+                "set model.disk.capacity, or use a size such as 500GiB");
+        return query;
+    }
+
     static MetricTable.Subjects subjects(ScenarioSymbols symbols) {
-        return subjects(symbols.timeline(), symbols.workloads(), symbols.datacenters(), symbols.keyspaceNames());
+        return subjects(
+                symbols.timeline(),
+                symbols.workloads(),
+                symbols.traffic(),
+                symbols.datacenters(),
+                symbols.keyspaceNames(),
+                symbols.locations().keySet());
     }
 
     /** Any operation can occur, because a run adds random operations and repairs to those of the timeline. */
     private static MetricTable.Subjects subjects(
-            List<Step> timeline, List<Workload> workloads, List<String> datacenters, List<String> keyspaces) {
+            List<Step> timeline,
+            List<Workload> workloads,
+            Map<TableId, TableTraffic> traffic,
+            List<String> datacenters,
+            List<String> keyspaces,
+            Set<NodeId> nodes) {
         var steps = timeline.stream().map(Step::label).distinct().toList();
         var groups = new TreeMap<Dimension, List<String>>();
-        if (!workloads.isEmpty() || !CqlStep.of(timeline).isEmpty()) {
+        if (!workloads.isEmpty() || !traffic.isEmpty() || !CqlStep.of(timeline).isEmpty()) {
             for (var by : RequestSelector.DIMENSIONS) {
-                groups.put(by, by.isPhase() ? steps : RequestSelector.names(by, timeline, workloads, datacenters));
+                groups.put(
+                        by,
+                        by.isPhase() ? steps : RequestSelector.names(by, timeline, workloads, traffic, datacenters));
             }
         }
         var names = new TreeMap<Source, List<String>>();
         names.put(Source.STEPS, steps);
         names.put(Source.OPERATIONS, OperatorAction.NAMES);
+        names.put(Source.NODES, nodes.stream().map(NodeId::value).toList());
         names.put(Source.KEYSPACES, keyspaces);
         return new MetricTable.Subjects(names, groups);
     }

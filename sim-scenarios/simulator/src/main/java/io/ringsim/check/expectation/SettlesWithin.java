@@ -34,7 +34,9 @@ record SettlesWithin(Duration time, boolean afterStreaming) implements Expectati
     private Optional<Duration> start(Observations run) {
         var streamed =
                 afterStreaming ? run.ring().streams().lastActive(run.ring().now()) : Duration.ZERO;
-        return run.faultFreeSince().map(since -> since.compareTo(streamed) > 0 ? since : streamed);
+        return run.faultFreeSince()
+                .map(since -> since.compareTo(streamed) > 0 ? since : streamed)
+                .map(run.extension()::plus);
     }
 
     @Override

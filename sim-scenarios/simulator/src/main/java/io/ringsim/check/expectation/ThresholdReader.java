@@ -5,6 +5,7 @@ import io.ringsim.input.Suggestion;
 import io.ringsim.input.Units;
 import io.ringsim.metric.Metric;
 import io.ringsim.metric.MetricTable;
+import io.ringsim.metric.RequestStatistic;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.ScenarioSymbols;
 import io.ringsim.scenario.syntax.FormKey;
@@ -149,6 +150,14 @@ final class ThresholdReader {
                                 "in a steady state, background traffic updates this metric only every 2% of the state's length",
                                 "for the exact value in each window, use model.shortcuts.skip_steady_updates: false");
             }
+            if (symbols.hasBackgroundTraffic()
+                    && threshold.query(symbols.metrics()).row().statistic().equals(Optional.of(RequestStatistic.MAX))) {
+                symbols.problems()
+                        .warning(
+                                keys.placeOf(key),
+                                "the maximum of declared traffic is that of a sample, so it is about its p99.99",
+                                "bound a percentile, such as p999");
+            }
             return Optional.of(threshold);
         } catch (MalformedTextException invalid) {
             keys.error(key, invalid.description(), invalid.remedy());
@@ -192,7 +201,7 @@ final class ThresholdReader {
     private static void check(MetricThreshold threshold, ScenarioSymbols symbols) {
         var name = threshold.metric();
         var ofName = symbols.metrics().find(name).get(0).groups();
-        var query = threshold.query(symbols.metrics());
+        var query = ScenarioMetrics.requireCapacity(threshold.query(symbols.metrics()), symbols);
         var source = query.row().source();
         for (var by : threshold.selector().groups().keySet()) {
             var selector = RequestSelector.key(by);
@@ -203,12 +212,20 @@ final class ThresholdReader {
                     "remove " + selector);
         }
         KeyType.require(
-                threshold.node().isEmpty() || source == MetricTable.Source.SESSIONS,
+                threshold.node().isEmpty()
+                        || source == MetricTable.Source.SESSIONS
+                        || (query.isOfDiskSpace() && source == MetricTable.Source.GAUGES),
                 name + " cannot be limited to one node",
-                "remove node; it applies to streamed, streamed_out and file_retries");
+                "remove node; it applies to disk_used, streamed, streamed_out and file_retries");
         double max = threshold.max().map(query::parse).orElse(Double.POSITIVE_INFINITY);
         double min = threshold.min().map(query::parse).orElse(0.0);
         KeyType.require(min <= max, "max is less than min", "make min less than or equal to max");
+        boolean isShare = query.metric().unit() == Metric.Unit.PERCENT
+                && (query.isOfDiskSpace() || source == MetricTable.Source.REQUESTS);
+        KeyType.require(
+                !isShare || threshold.min().isPresent() || max < 100,
+                name + " is always between 0% and 100%, so this bound cannot fail",
+                "use a bound between them, such as 90%");
         boolean isPartOfWindow =
                 query.metric().unit() == Metric.Unit.SECONDS && query.row().growth() == MetricTable.Growth.TOTAL;
         if (isPartOfWindow && threshold.window().isPresent() && threshold.max().isPresent()) {

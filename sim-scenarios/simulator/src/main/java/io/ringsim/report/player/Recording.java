@@ -36,8 +36,7 @@ public record Recording(
         List<RunEvent.GossipSpread> gossip,
         List<RequestSeries> clients,
         List<RunEvent.Utilization> utilization,
-        List<RunEvent.Backlog> backlogs,
-        List<RunEvent.BackgroundRate> background) {
+        List<RunEvent.Backlog> backlogs) {
     public Recording {
         states = List.copyOf(states);
         operations = List.copyOf(operations);
@@ -50,7 +49,6 @@ public record Recording(
         clients = List.copyOf(clients);
         utilization = List.copyOf(utilization);
         backlogs = List.copyOf(backlogs);
-        background = List.copyOf(background);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.ringsim.report.player;
 
 import io.ringsim.history.RunEvent;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,13 +10,20 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Adds up client requests in intervals of equal length. The length doubles whenever there are too many intervals, which
- * bounds the size of a report. Percentiles come from the merged histograms, and are never averaged.
+ * bounds the size of a report. Percentiles come from the merged histograms, and are never averaged. An
+ * interval keeps the highest percentiles of its parts, if those have enough requests.
  */
 final class RequestIntervals {
     private static final int INTERVALS_MAX = 500;
+
+    /** The requests from which the percentiles of a part of an interval are more than noise. */
+    private static final int REQUESTS_MIN = 1_000;
+
+    private static final int[] PERCENTS = {50, 95, 99, 100};
 
     private record Source(String workload, String level) {}
 
@@ -28,8 +36,15 @@ final class RequestIntervals {
         }
         var intervals = sources.computeIfAbsent(new Source(event.workload(), event.level()), any -> new TreeMap<>());
         long middle = event.at().toMillis() - (event.millis() + 1) / 2;
-        intervalAt(intervals, middle)
-                .add(event.succeeded(), event.errorCounts(), event.latencyCounts(), (event.longestMs() + 1) * 1000);
+        var counts = new Counts();
+        counts.succeeded = event.succeeded();
+        counts.errors.putAll(event.errorCounts());
+        counts.latencies.putAll(event.latencyCounts());
+        counts.longest = (event.longestMs() + 1) * 1000;
+        if (event.succeeded() + event.failed() >= REQUESTS_MIN) {
+            Arrays.setAll(counts.peaks, i -> counts.percentile(PERCENTS[i]));
+        }
+        intervalAt(intervals, middle).add(counts);
         if (intervals.size() > INTERVALS_MAX) {
             widen();
         }
@@ -48,8 +63,7 @@ final class RequestIntervals {
         var merged = new TreeMap<Long, Counts>();
         sources.forEach((source, intervals) -> {
             if (selected.contains(source)) {
-                intervals.forEach((start, counts) -> intervalAt(merged, start)
-                        .add(counts.succeeded, counts.errors, counts.latencies, counts.longest));
+                intervals.forEach((start, counts) -> intervalAt(merged, start).add(counts));
             }
         });
         return merged;
@@ -84,25 +98,28 @@ final class RequestIntervals {
     private static final class Counts {
         final SortedMap<String, Long> errors = new TreeMap<>();
         final SortedMap<Long, Long> latencies = new TreeMap<>();
+        final long[] peaks = new long[PERCENTS.length];
         long succeeded;
 
         /** An upper bound in microseconds, which for a slow request is tighter than the bound of its bucket. */
         long longest;
 
-        void add(
-                long moreSucceeded,
-                SortedMap<String, Long> moreErrors,
-                SortedMap<Long, Long> moreLatencies,
-                long bound) {
-            longest = Math.max(longest, bound);
-            succeeded += moreSucceeded;
-            moreErrors.forEach((kind, count) -> errors.merge(kind, count, Long::sum));
-            moreLatencies.forEach((micros, count) -> latencies.merge(micros, count, Long::sum));
+        void add(Counts other) {
+            longest = Math.max(longest, other.longest);
+            succeeded += other.succeeded;
+            other.errors.forEach((kind, count) -> errors.merge(kind, count, Long::sum));
+            other.latencies.forEach((micros, count) -> latencies.merge(micros, count, Long::sum));
+            Arrays.setAll(peaks, i -> Math.max(peaks[i], other.peaks[i]));
         }
 
         Recording.RequestInterval summary(long start) {
             return new Recording.RequestInterval(
-                    start, succeeded, errors, List.of(percentile(50), percentile(95), percentile(99), percentile(100)));
+                    start,
+                    succeeded,
+                    errors,
+                    IntStream.range(0, PERCENTS.length)
+                            .mapToObj(i -> Math.max(peaks[i], percentile(PERCENTS[i])))
+                            .toList());
         }
 
         /** Returns the percentile by nearest rank, or 0 if there are no latencies. */

@@ -26,7 +26,7 @@ public final class RunRecorder {
     private final List<RunEvent.GossipSpread> gossip = new ArrayList<>();
     private final List<RunEvent.Utilization> utilization = new ArrayList<>();
     private final List<RunEvent.Backlog> backlogs = new ArrayList<>();
-    private final List<RunEvent.BackgroundRate> background = new ArrayList<>();
+
     private final RequestIntervals clients = new RequestIntervals();
     private final Map<Link, SessionMessageLog> messageLogs = new LinkedHashMap<>();
     private String description = "";
@@ -51,8 +51,7 @@ public final class RunRecorder {
             utilization.add(sample);
         } else if (event instanceof RunEvent.Backlog sample) {
             backlogs.add(sample);
-        } else if (event instanceof RunEvent.BackgroundRate rate) {
-            background.add(rate);
+
         } else if (event instanceof RunEvent.InvariantViolated violation) {
             violations.add(violation);
         }
@@ -120,7 +119,6 @@ public final class RunRecorder {
                 gossip,
                 clients.series(),
                 utilization,
-                backlogs,
-                background);
+                backlogs);
     }
 }

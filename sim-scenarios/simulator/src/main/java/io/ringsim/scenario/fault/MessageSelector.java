@@ -9,6 +9,7 @@ import io.ringsim.scenario.InjectionContext;
 import io.ringsim.scenario.syntax.Form;
 import io.ringsim.scenario.syntax.FormKey;
 import io.ringsim.scenario.syntax.KeyType;
+import io.ringsim.setup.TableTraffic;
 import io.ringsim.yaml.Keys;
 import java.time.Duration;
 import java.util.List;
@@ -50,6 +51,18 @@ public record MessageSelector(Verb verb, Optional<Integer> next) {
                 .filter(fewer -> !fewer.equals(this));
     }
 
+    /** Returns whether the selector matches a message of declared traffic. A count is left to messages that are really sent. */
+    public boolean affectsDeclared(Verb sent) {
+        boolean isResponse = sent == Verb.READ_RSP || sent == Verb.MUTATION_RSP;
+        return next.isEmpty() && (verb == sent || (verb == Verb.REQUEST_RESPONSE && isResponse));
+    }
+
+    private boolean affects(TableTraffic traffic) {
+        return (traffic.reads().peak() > 0 && (affectsDeclared(Verb.READ) || affectsDeclared(Verb.READ_RSP)))
+                || (traffic.writes().peak() > 0
+                        && (affectsDeclared(Verb.MUTATION) || affectsDeclared(Verb.MUTATION_RSP)));
+    }
+
     Optional<Fault.Need> need() {
         if (verb == Verb.CHUNK || verb == Verb.CREDIT) {
             return Optional.of(Fault.Need.modelledNetwork("hosts send rows over data channels, without " + verb));
@@ -64,7 +77,8 @@ public record MessageSelector(Verb verb, Optional<Integer> next) {
         var installed = context.ring().network().filter(filter);
         context.recordStart(fault, fault.detail(), fault.duration().map(fault.delay()::plus), () -> {
             installed.uninstall();
-            if (filter.matched == 0) {
+            if (filter.matched == 0
+                    && context.ring().design().tables().stream().noneMatch(table -> affects(table.traffic()))) {
                 context.recordInstant(fault, fault.detail() + " matched no message", Fault.Injection.NO_MATCH);
             }
         });

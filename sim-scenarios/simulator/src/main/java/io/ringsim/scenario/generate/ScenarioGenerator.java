@@ -5,7 +5,9 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.scenario.CqlStep;
 import io.ringsim.scenario.DocumentedLoss;
+import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.Limits;
 import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
@@ -33,8 +35,7 @@ public final class ScenarioGenerator {
         boolean seeksBugs = written.operations().isPresent()
                 || written.faults().isPresent()
                 || !written.drawn().isEmpty();
-        var generated = withRandomSteps(
-                seeksBugs ? scenario.withModel(scenario.model().withoutSampling()) : scenario, Randomness.of(seed));
+        var generated = withRandomSteps(seeksBugs ? forBugs(scenario) : scenario, Randomness.of(seed));
         return written.operations().isPresent() || written.faults().isPresent()
                 ? expectingDocumentedLoss(generated, written.operations().isPresent())
                 : generated;
@@ -117,5 +118,15 @@ public final class ScenarioGenerator {
                 .sorted(Comparator.comparing(step -> step.start().earliest()))
                 .forEach(steps::add);
         return scenario.withTimeline(steps);
+    }
+
+    /** Clients send every request, and the run is not extended for metrics that nothing judges. */
+    private static Scenario forBugs(Scenario scenario) {
+        var limits = scenario.limits();
+        boolean keepsLimit = !scenario.hasBackgroundTraffic()
+                || !limits.after().equals(Limits.DEFAULTS.after())
+                || scenario.expect().stream().anyMatch(Expectation::isOfMetric);
+        return scenario.withModel(scenario.model().withoutSampling())
+                .withLimits(keepsLimit ? limits : new Limits(limits.virtual(), limits.events(), Duration.ZERO));
     }
 }

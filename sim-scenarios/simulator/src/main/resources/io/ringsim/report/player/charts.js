@@ -2,6 +2,7 @@ import { duration, escape, list, timestamp } from './format.js';
 import { faultLabel } from './faults.js';
 import { groupFaults } from './timeline.js';
 import { LINES_MAX, RESOURCES, backlogCharts, clientCharts, heatMap, peakOf, resourceChart, metricCharts, ringCharts } from './series.js';
+import { diskChart, readDisks } from './disks.js';
 import { Plot } from './plot.js';
 import { fill, put } from './page.js';
 
@@ -47,23 +48,42 @@ function offerRanges() {
 }
 
 /** Draws the charts of a panel. Plots are reused if only their values change, as they do many times a second in a live run. */
-function drawPanel(id, charts) {
+function drawPanel(id, charts, shared = view) {
   const box = $(id);
   box.parentNode.hidden = !charts.length;
   const halves = charts.filter(chart => !chart.wide);
   if (halves.length % 2) halves.at(-1).wide = true;
   const shape = chart => escape([box.clientWidth, view.paint.theme, ...chart.series.map(one => one.label), chart.log]);
-  const html = charts.map(chart => `<figure${chart.wide ? ' class="whole"' : ''} data-shape="${shape(chart)}"><figcaption><b>${chart.title}</b> ${chart.note ?? ''}</figcaption></figure>`);
+  const html = charts.map(chart => `<figure${chart.wide ? ' class="whole"' : ''} data-shape="${shape(chart)}"><figcaption><b>${escape(chart.title)}</b> ${chart.note ?? ''}</figcaption></figure>`);
   if (fill(box, html.join(''))) {
     plots.get(id)?.forEach(old => old.plot.destroy());
-    plots.set(id, charts.map((chart, k) => new Plot(box.children[k], chart, view)));
+    plots.set(id, charts.map((chart, k) => new Plot(box.children[k], chart, shared)));
   } else {
     plots.get(id).forEach((plot, k) => plot.update(charts[k]));
   }
 }
 
+/** The same view, up to the end of the compactions that follow the run. */
+const answerView = Object.assign(Object.create(view), { range: () => zoomed ?? [0, Math.max(ZOOM_MIN_MS, view.run.diskSpace.x.at(-1))] });
+
+/** Draws disk space and latency above the player if the scenario has a bound on them, or else disk space below it. */
+function drawAnswer() {
+  const { run, paint } = view;
+  const disks = run.diskSpace ??= readDisks(run);
+  const leads = run.bounds.some(bound => bound.ofDiskSpace || bound.column.startsWith('clients.'));
+  const next = $('node-charts').parentNode;
+  if (!leads && next.previousSibling !== $('answer')) next.before($('answer'));
+  $('answer').classList.toggle('metrics', !leads);
+  const selected = offer($('split'), [['', 'All nodes'], ...disks.nodes.map(({ id }) => [id, `Parts of ${id}`])]);
+  const [latency, , errors] = leads ? clientCharts(run, run.clients[0], paint) : [];
+  const charts = [disks.nodes.length && diskChart(disks, selected, run.end, paint), latency && { ...latency, wide: false, height: 250 }, errors];
+  put($('answer').querySelector('h2'), latency ? 'Disk space and latency' : 'Disk space');
+  drawPanel('answer-charts', charts.filter(Boolean), answerView);
+}
+
 function redraw() {
   const { run, paint } = view;
+  drawAnswer();
   const name = offer($('requests'), run.clients.map(series => [series.name, series.name]));
   drawPanel('client-charts', clientCharts(run, run.clients.find(series => series.name === name), paint));
   const used = run.nodes.length ? [...RESOURCES.keys()].filter(k => peakOf(run, k)) : [];

@@ -365,11 +365,6 @@ function showFailure() {
   if (k >= 0) showMilestone(k);
   current = milestones.findLastIndex(milestone => milestone.t <= now + .5);
   if (session) choose({ session: session.place });
-  const missed = run.thresholds.length;
-  if (missed && missed === run.checks.all - run.checks.held) { // the ring does not explain a missed threshold
-    $('client-charts').parentNode.style.order = 0;
-    $('player').prepend($('client-charts').parentNode);
-  }
 }
 
 function start() {

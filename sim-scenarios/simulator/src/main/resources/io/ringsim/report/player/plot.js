@@ -36,15 +36,17 @@ export class Plot {
         { ...axis, size: chart.binary || chart.roomy ? 84 : 58, space: 26, ...this.valueAxis() },
       ],
       series: [{ label: 'at', value: plot => timestamp(Math.round(this.timeOf(plot) / 100) * 100) }, ...chart.series.map(one => ({
-        label: one.label, stroke: one.colour, width: one.width ?? 2, dash: one.dash, fill: one.filled ? `${one.colour}26` : undefined, points: { show: false },
+        label: one.label, stroke: one.colour, width: one.width ?? 2, dash: one.dash, fill: one.solid ? one.colour : one.filled ? `${one.colour}26` : undefined, points: { show: false },
         paths: chart.rows ? () => null : uPlot.paths.stepped({ align: 1 }),
         value: (plot, _, i) => this.valueText(plot, i - 1, indexAt(this.chart, this.timeOf(plot))),
       }))],
+      bands: chart.band ? [{ series: [1, 2], fill: chart.band }] : [],
       cursor: {
         y: !!chart.rows, points: { show: false }, sync: { key: 'run', setSeries: false }, drag: { setScale: false, dist: 4 },
       },
       hooks: {
         drawAxes: [plot => { if (chart.rows) this.drawCells(plot); this.drawBands(plot); }],
+        draw: [plot => { if (this.chart.mark) this.drawMark(plot); }],
         setCursor: [plot => plot.setLegend()],
         setSelect: [plot => { if (plot.select.width) view.zoom([0, plot.select.width].map(x => plot.posToVal(plot.select.left + x, 'x'))); }],
       },
@@ -77,8 +79,8 @@ export class Plot {
   /** Returns the text of the legend. In a heat map, it describes the row under the pointer. */
   valueText(plot, i, k) {
     const { rows, series, format } = this.chart;
-    const { values, names } = rows && plot.over.matches(':hover') && rows[Math.floor(plot.posToVal(plot.cursor.top, 'y'))] || series[i];
-    return values[k] == null ? '–' : `${format(values[k])}${names && (rows || values[k]) ? ` (${names[k]})` : ''}`;
+    const { values, names, own = values } = rows && plot.over.matches(':hover') && rows[Math.floor(plot.posToVal(plot.cursor.top, 'y'))] || series[i];
+    return values[k] == null ? '–' : `${format(own[k])}${names && (rows || values[k]) ? ` (${names[k]})` : ''}`;
   }
 
   drawCells(plot) {
@@ -93,6 +95,21 @@ export class Plot {
       ctx.fillStyle = value >= 100 ? this.view.paint.fault : this.view.paint.hues[0];
       ctx.fillRect(edges[k], y(row), edges[k + 1] - edges[k], y(row + 1) - y(row) - (rows.length <= 60));
     }));
+    ctx.restore();
+  }
+
+  /** Labels the highest point. */
+  drawMark(plot) {
+    const { ctx, bbox } = plot;
+    const { t, value, text } = this.chart.mark;
+    const [from, to] = this.view.range();
+    if (t < from || t > to) return;
+    const px = uPlot.pxRatio;
+    const x = pixelOf(plot, t);
+    const isRight = x > bbox.left + bbox.width / 2;
+    ctx.save();
+    Object.assign(ctx, { font: `bold ${FONT.replace('12.5', 13 * px)}`, fillStyle: this.view.paint.ink, textAlign: isRight ? 'right' : 'left', textBaseline: 'bottom' });
+    ctx.fillText(text, x + (isRight ? -3 : 3) * px, plot.valToPos(value, 'y', true) - px);
     ctx.restore();
   }
 

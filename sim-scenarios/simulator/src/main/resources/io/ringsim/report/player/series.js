@@ -1,33 +1,21 @@
 import { duration, size, sum } from './format.js';
+import { boundLine } from './disks.js';
 import { movedInAll } from './run.js';
 
 /** Computes what each chart shows. A chart has times (x) and series; a value holds from its time until the next time. */
 
-export const RESOURCES = ['CPU', 'Disk', 'Network in', 'Network out'];
+export const RESOURCES = ['CPU', 'Disk busy', 'Network in', 'Network out'];
 
 /** Up to this many nodes have a colour, and so a line, of their own. */
 export const LINES_MAX = 9;
 const HEAT_ROWS = 125;
-const LOG_RATIO = 20;
 
 const rate = value => `${Number(value.toPrecision(3)).toLocaleString('en', { maximumFractionDigits: 5 })}/s`;
 const percent = value => `${value}%`;
 
-/** Adds the background traffic to a throughput chart. A log scale keeps a much smaller workload visible. */
-function withBackground(run, chart, paint) {
-  if (!run.background.length) return chart;
-  // A step that ends in a gap is drawn only up to its last point, so each step gets a point just before its end.
-  const x = [...new Set([...chart.x, ...run.background.map(([t]) => t), run.end].flatMap(t => [Math.max(0, t - 1), t]))].sort((a, b) => a - b);
-  const background = { label: 'background, sent', colour: paint.soft, values: x.map(t => run.background.findLast(([at]) => at <= t)?.[1] ?? 0) };
-  const own = chart.series.map(one => ({ ...one, values: x.map(t => one.values[chart.x.findLastIndex(at => at <= t)]) }));
-  const log = own.length > 0 && Math.max(...background.values) > LOG_RATIO * Math.max(...own.flatMap(one => one.values));
-  const series = [background, ...own].map(one => log ? { ...one, values: one.values.map(value => value || null) } : one);
-  return { ...chart, note: chart.note + (log ? '; log scale' : ''), x, series, log, roomy: true };
-}
-
-/** Returns the charts of latency, throughput and errors for one selection of the requests, which a run without a workload lacks. */
+/** Returns the charts of latency, throughput and errors for one selection of the requests, which a run without clients lacks. */
 export function clientCharts(run, selection, paint) {
-  if (!selection) return [withBackground(run, { title: 'Throughput', note: '', x: [0], format: rate, series: [] }, paint)].filter(chart => chart.series.length);
+  if (!selection) return [];
   const { millis, intervals } = selection;
   const byTime = new Map([[0, null]]);
   intervals.forEach(([start, succeeded, errors, latencies], k) => {
@@ -42,13 +30,13 @@ export function clientCharts(run, selection, paint) {
   const failed = one => sum(Object.values(one.errors), count => count);
   const kinds = [...new Set(run.clients[0].intervals.flatMap(([, , errors]) => Object.keys(errors)))].sort();
   const [blue, orange, green, pink, , , violet] = paint.hues;
-  const limits = run.thresholds.filter(([, limit]) => limit).map(([name, limit]) => ({ label: `failed: ${name}`, colour: paint.fault, dash: [7, 4], values: x.map(() => limit) }));
+  const limits = run.bounds.filter(bound => bound.column.endsWith('_ms')).flatMap(bound => bound.values.map(value => boundLine(bound, value, x, paint)));
   const errorColours = [paint.fault, violet, orange, pink, blue, paint.soft];
   return [
     { title: 'Latency', note: `per ${duration(millis)}, failed requests included`, x, format: duration, log: true, height: 220, wide: true,
       series: [latency('max', paint.soft, 3, { width: 1 }), latency('p99', violet, 2, { width: 3 }), latency('p95', orange, 1, { width: 1 }), latency('p50', blue, 0), ...limits] },
-    withBackground(run, { title: 'Throughput', note: kinds.length ? 'completed requests' : 'no request failed', x, format: rate, wide: !kinds.length,
-      series: [{ label: 'succeeded', colour: green, values: rates(one => one.succeeded), filled: true }, { label: 'failed', colour: paint.fault, values: rates(failed), filled: true }] }, paint),
+    { title: 'Throughput', roomy: true, note: kinds.length ? 'completed requests' : 'no request failed', x, format: rate, wide: !kinds.length,
+      series: [{ label: 'succeeded', colour: green, values: rates(one => one.succeeded), filled: true }, { label: 'failed', colour: paint.fault, values: rates(failed), filled: true }] },
     { title: 'Errors', x, format: rate,
       series: kinds.map((label, k) => ({ label, colour: errorColours[k % errorColours.length], values: rates(one => one.errors[label] ?? 0), filled: true })) },
   ].filter(chart => chart.series.length);

@@ -1,0 +1,54 @@
+package io.ringsim.history;
+
+import io.ringsim.metric.Measurements;
+import io.ringsim.metric.Period;
+import io.ringsim.metric.Phase;
+import io.ringsim.workload.RequestStats;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The requests and the load in one phase of a run.
+ *
+ * @param clients the requests that arrived in the phase; there may be none
+ * @param resources one entry for each kind of resource; none if the phase is shorter than a second
+ * @param fullestDisk the highest use of a disk. Unless the timeline waits after the change, the compactions that the change
+ *     causes count as a part of it, and the phase after it has the final use.
+ */
+public record PhaseRun(
+        Phase phase,
+        Duration from,
+        Duration until,
+        RequestStats clients,
+        List<ResourceUse> resources,
+        Optional<OperationFacts.Disk> fullestDisk) {
+
+    /** The minute in which declared traffic had its highest error rate, or else its highest p99. */
+    public record WorstMinute(Duration from, RequestStats clients) {}
+
+    /** A utilization is a mean over a second, and lags by another. That time next to the change is neither before nor after. */
+    private static final Duration MARGIN = Duration.ofSeconds(2);
+
+    public PhaseRun {
+        resources = List.copyOf(resources);
+    }
+
+    /** Returns the results of a phase. */
+    public static PhaseRun of(
+            Phase phase, Period period, Measurements run, LoadLog load, Optional<OperationFacts.Disk> fullestDisk) {
+        var measured = switch (period.length().compareTo(MARGIN) > 0 ? phase : Phase.THROUGHOUT) {
+            case BEFORE -> new Period(period.from(), period.until().minus(MARGIN));
+            case AFTER -> new Period(period.from().plus(MARGIN), period.until());
+            case DURING, THROUGHOUT -> period;
+        };
+        var resources = load.resources(period.length().toSeconds() > 0 ? List.of(measured) : List.of());
+        return new PhaseRun(phase, period.from(), period.until(), run.requestsIn(period), resources, fullestDisk);
+    }
+
+    /** Returns the resource with the highest peak; empty if the run was too short for a sample. */
+    public Optional<ResourceUse> busiest() {
+        return resources.stream().max(Comparator.comparingDouble(ResourceUse::peak));
+    }
+}

@@ -1,0 +1,145 @@
+package io.ringsim.metric;
+
+import io.ringsim.setup.RequestRate;
+import io.ringsim.workload.MeasuredRequest;
+import io.ringsim.workload.RequestStats;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.function.Predicate;
+
+/**
+ * A selection of the requests that tables declare with {@code reads:} and {@code writes:}. They are recorded as rates and
+ * distributions, so any period has exact counts and a whole distribution of latencies.
+ *
+ * @param periods the selected time
+ * @param filter selects by anything but time
+ */
+public record DeclaredRequests(List<Series> series, List<Period> periods, Predicate<MeasuredRequest> filter) {
+
+    public static final DeclaredRequests NONE = new DeclaredRequests(List.of(), List.of(), any -> true);
+
+    /** Reduces a histogram to about 60 buckets, which are densest in its tail. */
+    private static final double COARSE = 0.1;
+
+    /**
+     * The reads or the writes of one table.
+     *
+     * @param outcomes by the time from which they hold: each kind of outcome as a request, with its shares of the rate by
+     *     the latency that is added to that request's own. The last entry is empty once the traffic has stopped.
+     */
+    public record Series(RequestRate rate, NavigableMap<Duration, Map<MeasuredRequest, LatencyHistogram>> outcomes) {}
+
+    /** A period in which one kind of outcome has constant shares of some requests. */
+    private record Part(Period period, MeasuredRequest kind, LatencyHistogram shares, double requests) {}
+
+    /** Returns the selected requests that arrive in the given periods. */
+    public DeclaredRequests in(List<Period> others) {
+        return new DeclaredRequests(series, Period.intersect(periods, others), filter);
+    }
+
+    /** Returns the selected requests that are in a group. */
+    DeclaredRequests in(RequestGroup.Dimension by, String name, List<? extends StepTimes> steps) {
+        return by.isPhase()
+                ? in(by.periods(name, steps, ChronoUnit.MILLENNIA.getDuration()))
+                : new DeclaredRequests(series, periods, filter.and(by.select(name, steps)));
+    }
+
+    private List<Part> parts() {
+        var parts = new ArrayList<Part>();
+        for (var one : series) {
+            for (var period : periods) {
+                var from = period.from();
+                while (from.compareTo(period.until()) < 0) {
+                    var held = new Period(
+                                    from, Objects.requireNonNullElse(one.outcomes.higherKey(from), period.until()))
+                            .intersect(period);
+                    double requests = one.rate.requestsBy(held.until()) - one.rate.requestsBy(from);
+                    Objects.requireNonNull(one.outcomes.floorEntry(from))
+                            .getValue()
+                            .forEach((kind, shares) -> parts.add(new Part(held, kind, shares, requests)));
+                    from = held.until();
+                }
+            }
+        }
+        parts.removeIf(part -> part.requests == 0 || !filter.test(part.kind));
+        return parts;
+    }
+
+    public boolean isEmpty() {
+        return parts().isEmpty();
+    }
+
+    /** Returns the given requests, and one weighted request for each kind of outcome and latency. Those have no arrival times. */
+    public List<MeasuredRequest> addedTo(List<MeasuredRequest> sent) {
+        if (series.isEmpty()) {
+            return sent;
+        }
+        var all = requests(0);
+        all.addAll(sent);
+        return all;
+    }
+
+    /** Returns fewer weighted requests, which are precise enough for a chart. */
+    public List<MeasuredRequest> coarse() {
+        return requests(COARSE);
+    }
+
+    private List<MeasuredRequest> requests(double shareMin) {
+        var counts = new LinkedHashMap<MeasuredRequest, LatencyHistogram>();
+        for (var part : parts()) {
+            counts.computeIfAbsent(part.kind, any -> new LatencyHistogram()).add(part.shares, part.requests);
+        }
+        var requests = new ArrayList<MeasuredRequest>();
+        counts.forEach((kind, histogram) -> histogram.forEach(
+                shareMin,
+                (latency, count) -> requests.add(
+                        kind.standingFor(count, Duration.ZERO, kind.latency().plus(latency)))));
+        return requests;
+    }
+
+    public RequestStats stats() {
+        return RequestStats.of(requests(0), any -> true);
+    }
+
+    /** Returns the disjoint periods in which some of the requests match a predicate, in time order. */
+    public List<Period> periodsOf(Predicate<MeasuredRequest> matches) {
+        return Period.union(parts().stream()
+                .filter(part -> matches.test(part.kind))
+                .map(Part::period)
+                .toList());
+    }
+
+    /** Returns the periods in which every request failed. */
+    List<RequestGroup.Outage> outages() {
+        var gaps = new ArrayList<Period>();
+        var from = Duration.ZERO;
+        for (var served : periodsOf(MeasuredRequest::isSuccess)) {
+            gaps.add(new Period(from, served.from()));
+            from = served.until();
+        }
+        gaps.add(new Period(from, ChronoUnit.MILLENNIA.getDuration()));
+        return in(gaps).periodsOf(any -> true).stream()
+                .map(gap -> new RequestGroup.Outage(
+                        gap.from(), gap.until(), in(List.of(gap)).stats().failed()))
+                .toList();
+    }
+
+    /** Returns whether there is declared traffic, and its rates and outcomes are the same throughout a period. */
+    boolean isConstantIn(Period period) {
+        for (var one : series) {
+            if (one.rate.nextStage(period.from()).isPresent()
+                    || !one.outcomes
+                            .subMap(period.from(), false, period.until(), false)
+                            .isEmpty()) {
+                return false;
+            }
+        }
+        return !series.isEmpty();
+    }
+}

@@ -1,0 +1,26 @@
+package io.ringsim.metric;
+
+import java.util.List;
+
+/** The space in use on one node's disk, or on the fullest disk of a ring. Not thread-safe. */
+public final class DiskGauges {
+    public final Gauge bytes = Gauge.ofLevel();
+    public final Gauge percent = Gauge.ofLevel("no disk has a capacity; set model.disk.capacity");
+
+    /** Like the two above, with the peaks of the worst SSTable layout. */
+    public final Gauge worstBytes = Gauge.ofLevel();
+
+    public final Gauge worstPercent = Gauge.ofLevel(percent.emptyReason);
+
+    /** The measurements of all disks of a run. */
+    public interface Source {
+        /** Returns the names of the nodes that have had a disk. */
+        List<String> nodes();
+
+        /** Returns the gauges of a node, or those of the ring for an empty name. They are valid until the run continues. */
+        DiskGauges of(String node);
+
+        /** Returns the use of all disks over time, for a chart. */
+        List<DiskRow> rows();
+    }
+}

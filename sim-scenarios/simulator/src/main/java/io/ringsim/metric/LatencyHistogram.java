@@ -1,0 +1,86 @@
+package io.ringsim.metric;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.function.ObjLongConsumer;
+
+/** Weights by latency, in buckets that are at most 1.6 % wide. Not thread-safe. */
+public final class LatencyHistogram {
+
+    /** Each doubling of the latency has 2 to the power of this number of buckets. */
+    private static final int PRECISION_BITS = 6;
+
+    private double[] weights = new double[0];
+
+    /** Returns the upper bound of a latency's bucket, in microseconds. */
+    public static long upperBound(Duration latency) {
+        return microsOf(indexOf(latency.toNanos()));
+    }
+
+    private static int indexOf(long nanos) {
+        long micros = (nanos + 999) / 1000;
+        int shift = Math.max(0, Long.SIZE - 1 - Long.numberOfLeadingZeros(micros) - PRECISION_BITS);
+        return (shift << PRECISION_BITS) + (int) ((micros + (1L << shift) - 1) >> shift);
+    }
+
+    private static long microsOf(int index) {
+        int shift = Math.max(0, (index >> PRECISION_BITS) - 1);
+        return (long) (index - (shift << PRECISION_BITS)) << shift;
+    }
+
+    public void add(long nanos, double weight) {
+        int index = indexOf(nanos);
+        grow(index + 1);
+        weights[index] += weight;
+    }
+
+    public void add(LatencyHistogram other, double factor) {
+        grow(other.weights.length);
+        for (int i = 0; i < other.weights.length; i++) {
+            weights[i] += factor * other.weights[i];
+        }
+    }
+
+    private void grow(int length) {
+        if (length > weights.length) {
+            weights = Arrays.copyOf(weights, length);
+        }
+    }
+
+    public double total() {
+        double total = 0;
+        for (double weight : weights) {
+            total += weight;
+        }
+        return total;
+    }
+
+    /** Returns the latency at a percentile from 0 to 100, or zero if the histogram is empty. */
+    public Duration percentile(double percent) {
+        double missing = total() * percent / 100;
+        int index = 0;
+        for (; index < weights.length - 1 && weights[index] < missing; index++) {
+            missing -= weights[index];
+        }
+        return Duration.ofNanos(1000 * microsOf(index));
+    }
+
+    /**
+     * Passes the buckets to a consumer in ascending order, with whole counts whose sum is the rounded total.
+     *
+     * @param shareMin a bucket is merged into the next one if it has a smaller share of the weight that is left
+     */
+    void forEach(double shareMin, ObjLongConsumer<Duration> consumer) {
+        double total = total();
+        double sum = 0;
+        long passed = 0;
+        for (int i = 0; i < weights.length; i++) {
+            sum += weights[i];
+            long count = Math.round(sum) - passed;
+            if (count > 0 && count >= shareMin * (total - passed)) {
+                consumer.accept(Duration.ofNanos(1000 * microsOf(i)), count);
+                passed += count;
+            }
+        }
+    }
+}

@@ -1,0 +1,176 @@
+package io.ringsim.process;
+
+import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.coordinator.AcknowledgementRule;
+import io.ringsim.coordinator.RequestTargets;
+import io.ringsim.operation.TopologyProtocol;
+import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.NaiveReplicas;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Proximity;
+import io.ringsim.ring.RingView;
+import io.ringsim.ring.Token;
+import io.ringsim.ring.TokenRange;
+import io.ringsim.setup.RingSettings;
+import io.ringsim.storage.Coverage;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/** Chooses the replicas for the declared requests of one table, in one view of the ring. Not thread-safe. */
+public final class TrafficRouter {
+
+    /**
+     * The ranges whose keys all have the same current and pending replicas, in the same order.
+     *
+     * @param share their part of the ring, from 0 to 1
+     */
+    public record Segment(List<TokenRange> ranges, List<NodeId> replicas, double share) {
+
+        /** Returns the replicas in a group of equivalent coordinators and one other node of it, each with the number of nodes that it stands for. */
+        public Map<NodeId, Integer> representatives(NavigableSet<NodeId> group) {
+            var counts = new LinkedHashMap<NodeId, Integer>();
+            replicas.stream().filter(group::contains).forEach(node -> counts.put(node, 1));
+            group.stream()
+                    .filter(node -> !replicas.contains(node))
+                    .findFirst()
+                    .ifPresent(node -> counts.put(node, group.size() - counts.size()));
+            return counts;
+        }
+    }
+
+    /**
+     * The state of the ring on which the choice depends.
+     *
+     * @param slow the replicas that get reads only if no other replica of their datacenter can serve them
+     */
+    record Placement(RingView view, Keyspace keyspace, List<NodeId> slow) {}
+
+    private record Route(boolean isWrite, Token token, NodeId coordinator) {}
+
+    private static final int CACHED_PLANS_MAX = 10_000;
+
+    /** The plans with all replicas alive. Each DOWN mark has all requests planned again, and changes few of them. */
+    private final Map<Route, RequestTargets> healthyPlans = new HashMap<>();
+
+    private final Placement placement;
+    private final RingView view;
+    private final ConsistencyLevel level;
+    private final Optional<AcknowledgementRule> rule;
+    private final List<Segment> segments = new ArrayList<>();
+    private final NavigableMap<Double, Segment> segmentStarts = new TreeMap<>();
+    private final Set<String> datacenters = new HashSet<>();
+    private final Coverage wholeRing;
+
+    TrafficRouter(Placement placement, ConsistencyLevel level, RingSettings settings) {
+        this.placement = placement;
+        this.view = placement.view;
+        this.level = level;
+        boolean usesLog = settings.operations().topologyProtocol() == TopologyProtocol.LOG;
+        this.rule = usesLog ? Optional.empty() : Optional.of(settings.requests().acknowledgements());
+        var all = ranges(view);
+        wholeRing = Coverage.of(all);
+        var byReplicas = new LinkedHashMap<List<NodeId>, List<TokenRange>>();
+        for (var range : all) {
+            byReplicas
+                    .computeIfAbsent(
+                            view.writeTargets(placement.keyspace.replication(), range.right()),
+                            any -> new ArrayList<>())
+                    .add(range);
+        }
+        double start = 0;
+        for (var entry : byReplicas.entrySet()) {
+            double share = Coverage.of(entry.getValue()).width().doubleValue()
+                    / wholeRing.width().doubleValue();
+            var segment = new Segment(entry.getValue(), entry.getKey(), share);
+            segments.add(segment);
+            segmentStarts.put(start, segment);
+            entry.getKey().forEach(node -> datacenters.add(view.location(node).datacenter()));
+            start += share;
+        }
+    }
+
+    private static List<TokenRange> ranges(RingView view) {
+        var tokens = new TreeSet<>(view.ring().tokens());
+        NaiveReplicas.after(view).ifPresent(after -> tokens.addAll(after.tokens()));
+        var ranges = new ArrayList<TokenRange>();
+        var left = tokens.last();
+        for (var token : tokens) {
+            ranges.add(new TokenRange(left, token));
+            left = token;
+        }
+        return ranges;
+    }
+
+    Placement placement() {
+        return placement;
+    }
+
+    Coverage wholeRing() {
+        return wholeRing;
+    }
+
+    public List<Segment> segments() {
+        return Collections.unmodifiableList(segments);
+    }
+
+    /** Returns the segment of a key, given a uniformly distributed number from 0 to 1. */
+    public Segment segmentAt(double position) {
+        return Objects.requireNonNull(segmentStarts.floorEntry(position)).getValue();
+    }
+
+    /** Returns whether a node is a member in a datacenter that has replicas. Clients use no other coordinators. */
+    public boolean canCoordinate(NodeId node) {
+        return view.ring().isMember(node)
+                && datacenters.contains(view.location(node).datacenter());
+    }
+
+    /** Plans a write or a read of a key in a segment. */
+    public RequestTargets plan(boolean isWrite, Segment segment, NodeId coordinator, Predicate<NodeId> isAlive) {
+        var route = new Route(isWrite, segment.ranges.get(0).right(), coordinator);
+        var healthy = healthyPlans.size() < CACHED_PLANS_MAX
+                ? healthyPlans.computeIfAbsent(route, any -> plan(isWrite, route.token, coordinator, node -> true))
+                : healthyPlans.get(route);
+        return healthy != null && healthy.replicas().stream().allMatch(isAlive)
+                ? healthy
+                : plan(isWrite, route.token, coordinator, isAlive);
+    }
+
+    private RequestTargets plan(boolean isWrite, Token token, NodeId coordinator, Predicate<NodeId> isAlive) {
+        return isWrite
+                ? RequestTargets.ofWrite(view, placement.keyspace, token, level, coordinator, rule, isAlive)
+                : RequestTargets.ofRead(
+                        view,
+                        placement.keyspace,
+                        token,
+                        level,
+                        coordinator,
+                        (from, peers, locations) -> byProximity(from, peers),
+                        isAlive);
+    }
+
+    private List<NodeId> byProximity(NodeId from, Collection<NodeId> peers) {
+        var sorted = new ArrayList<>(Proximity.BY_LOCATION.sorted(from, List.copyOf(peers), view::location));
+        if (!placement.slow.isEmpty()) {
+            var local = view.location(from).datacenter();
+            sorted.sort(Comparator.comparing(
+                            (NodeId peer) -> !view.location(peer).datacenter().equals(local))
+                    .thenComparing(placement.slow::contains));
+        }
+        return sorted;
+    }
+}

@@ -1,0 +1,106 @@
+package io.ringsim.run;
+
+import io.ringsim.network.simulated.LinkSet;
+import io.ringsim.node.Mode;
+import io.ringsim.process.RunningRing;
+import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.Randomness;
+import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.fault.MessageFault;
+import io.ringsim.scenario.fault.Pause;
+import io.ringsim.scenario.fault.Verb;
+import io.ringsim.workload.Workloads;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The state of a ring that decides the outcome of a declared request, apart from its queues. Times are nanoseconds.
+ *
+ * @param coordinators the nodes to which clients are connected, each with the peers that it marks DOWN
+ * @param stopped the nodes that do not respond
+ * @param faults the active faults that can delay or drop a message
+ */
+record RequestConditions(SortedMap<NodeId, Set<NodeId>> coordinators, Set<NodeId> stopped, List<LinkFault> faults) {
+
+    /** The time of a response that never arrives. Several can be added without an overflow. */
+    static final long NEVER = Long.MAX_VALUE / Long.SIZE;
+
+    /**
+     * A fault with the links on which it acts.
+     *
+     * @param blocked the time for which it still blocks them
+     */
+    record LinkFault(Fault fault, LinkSet links, long blocked) {}
+
+    static RequestConditions of(RunningRing ring, Workloads drivers, List<LinkFault> faults) {
+        var stopped = new TreeSet<NodeId>();
+        for (var node : ring.nodes()) {
+            // The routing learns a second late that a node has left.
+            boolean isStopped = !node.isRunning() || node.mode() == Mode.STARTING || node.mode() == Mode.DRAINED;
+            if (isStopped && node.mode() != Mode.DECOMMISSIONED) {
+                stopped.add(node.id());
+            }
+        }
+        var coordinators = new TreeMap<NodeId, Set<NodeId>>();
+        for (var node : ring.nodes()) {
+            if (node.acceptsClients() && !drivers.missesHeartbeats(node)) {
+                var down = new TreeSet<>(stopped);
+                down.removeIf(node::marksUp);
+                down.addAll(ring.traffic().markedDownBy(node.id()));
+                coordinators.put(node.id(), down);
+            }
+        }
+        return new RequestConditions(coordinators, stopped, faults);
+    }
+
+    Set<NodeId> markedDownBy(NodeId coordinator) {
+        return Objects.requireNonNull(coordinators.get(coordinator));
+    }
+
+    /** Returns the time for which a node stays paused. */
+    long paused(NodeId node) {
+        long longest = 0;
+        for (var one : faults) {
+            if (one.fault instanceof Pause pause && pause.node().equals(node)) {
+                longest = Math.max(longest, one.blocked);
+            }
+        }
+        return longest;
+    }
+
+    /** Returns the time for which a coordinator gets no response from a replica, once the coordinator itself runs. */
+    long blocked(NodeId coordinator, NodeId replica) {
+        if (stopped.contains(replica)) {
+            return NEVER;
+        }
+        long longest = 0;
+        for (var one : faults) {
+            boolean isOnLink = one.links.contains(coordinator, replica) || one.links.contains(replica, coordinator);
+            if (isOnLink && !coordinator.equals(replica)) {
+                longest = Math.max(longest, one.blocked - paused(coordinator));
+            }
+        }
+        return longest;
+    }
+
+    /** Returns the time that a message takes under the faults, given its time without them. */
+    long transit(NodeId from, NodeId to, Verb verb, long usual, Randomness random) {
+        long nanos = usual;
+        for (var one : faults) {
+            if (one.fault instanceof MessageFault fault && one.links.contains(from, to)) {
+                if (fault.selector().isEmpty()) {
+                    nanos = Math.max(nanos, fault.delay().toNanos());
+                } else if (fault.selector().get().affectsDeclared(verb) && random.withProbability(fault.rate())) {
+                    nanos = fault.kind() == MessageFault.Kind.LOSS
+                            ? NEVER
+                            : nanos + fault.delay().toNanos();
+                }
+            }
+        }
+        return nanos;
+    }
+}

@@ -1,0 +1,167 @@
+package io.ringsim.run;
+
+import io.ringsim.coordinator.RequestTargets;
+import io.ringsim.process.BackgroundTraffic;
+import io.ringsim.process.RunningRing;
+import io.ringsim.process.TrafficRouter;
+import io.ringsim.resource.Arrivals;
+import io.ringsim.resource.Capacity;
+import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.Randomness;
+import io.ringsim.scenario.fault.Verb;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Random reads or writes of one table, over the whole ring, for one set of {@link RequestConditions}. They are computed, and
+ * not sent. Every sample of a run uses the same random numbers, so its latencies differ only because the ring does. Times are
+ * nanoseconds. Not thread-safe.
+ */
+final class RequestSample {
+
+    /** One replica's part in a request: the times and the draws that do not depend on the load. */
+    private record Visit(
+            NodeId replica,
+            long transit,
+            long cpuNanos,
+            double cpuDraw,
+            double diskDraw,
+            double networkDraw,
+            List<Crossing> crossings) {}
+
+    /** The time that a message takes of a link's bandwidth limit. */
+    private record Crossing(Capacity limit, double nanos) {}
+
+    record Request(NodeId coordinator, RequestTargets targets, List<Visit> visits) {}
+
+    private final RunningRing ring;
+    private final TrafficRouter router;
+    private final RequestConditions conditions;
+    private final boolean isWrite;
+    private final int rowBytes;
+    private final List<Request> requests = new ArrayList<>();
+    private final Map<Capacity, Double> linkNanos = new LinkedHashMap<>();
+
+    /** Draws the requests, or takes those of the previous sample that would be the same. At least one of the coordinators must be able to coordinate them. */
+    RequestSample(
+            RunningRing ring,
+            TrafficRouter router,
+            RequestConditions conditions,
+            boolean isWrite,
+            int rowBytes,
+            int size,
+            @Nullable RequestSample previous) {
+        this.ring = ring;
+        this.router = router;
+        this.conditions = conditions;
+        this.isWrite = isWrite;
+        this.rowBytes = rowBytes;
+        var coordinators = conditions.coordinators().keySet().stream()
+                .filter(router::canCoordinate)
+                .toList();
+        var seeds = Randomness.of(ring.seed()).fork(isWrite ? "declared writes" : "declared reads");
+        List<Request> reusable = previous != null
+                        && previous.conditions.stopped().equals(conditions.stopped())
+                        && previous.conditions.faults().equals(conditions.faults())
+                ? previous.requests
+                : List.of();
+        for (int i = 0; i < size; i++) {
+            var random = Randomness.of(seeds.nextLong());
+            var segment = router.segmentAt((i + 0.5) / size);
+            var coordinator = coordinators.get((int) (random.nextDouble() * coordinators.size()));
+            var targets = router.plan(
+                    isWrite, segment, coordinator, Predicate.not(conditions.markedDownBy(coordinator)::contains));
+            var request = !reusable.isEmpty()
+                            && reusable.get(i).targets.equals(targets)
+                            && reusable.get(i).coordinator.equals(coordinator)
+                    ? reusable.get(i)
+                    : draw(coordinator, targets, random);
+            for (var visit : request.visits.subList(0, targets.contacts().size())) {
+                visit.crossings.forEach(
+                        crossing -> linkNanos.merge(crossing.limit, crossing.nanos / size, Double::sum));
+            }
+            requests.add(request);
+        }
+    }
+
+    private Request draw(NodeId coordinator, RequestTargets targets, Randomness random) {
+        // Writes reach their replicas together, and so meet the same bursts of other writes.
+        double commonDraw = Arrivals.gap(random.nextLong());
+        var visits = new ArrayList<Visit>();
+        targets.replicas()
+                .forEach(replica ->
+                        visits.add(visit(coordinator, replica, commonDraw, Randomness.of(random.nextLong()))));
+        return new Request(coordinator, targets, visits);
+    }
+
+    private Visit visit(NodeId coordinator, NodeId replica, double commonDraw, Randomness random) {
+        long cpuNanos = ring.node(replica).cpu().requestNanos(random.nextLong());
+        double cpuDraw = isWrite ? commonDraw : Arrivals.gap(random.nextLong());
+        double diskDraw = Arrivals.gap(random.nextLong());
+        double networkDraw = Arrivals.gap(random.nextLong());
+        var crossings = new ArrayList<Crossing>();
+        long transit = conditions.blocked(coordinator, replica);
+        if (!replica.equals(coordinator)) {
+            transit += transit(coordinator, replica, isWrite ? Verb.MUTATION : Verb.READ, crossings, random);
+            transit += transit(replica, coordinator, isWrite ? Verb.MUTATION_RSP : Verb.READ_RSP, crossings, random);
+        }
+        return new Visit(replica, transit, cpuNanos, cpuDraw, diskDraw, networkDraw, crossings);
+    }
+
+    private long transit(NodeId from, NodeId to, Verb verb, List<Crossing> crossings, Randomness random) {
+        int bytes = BackgroundTraffic.HEADER_BYTES + (verb == Verb.MUTATION || verb == Verb.READ_RSP ? rowBytes : 0);
+        for (var use : ring.network().limitsOn(from, to)) {
+            crossings.add(new Crossing(use.capacity(), use.nanosPerByte() * bytes));
+        }
+        return conditions.transit(from, to, verb, ring.network().sampleTransit(from, to, bytes, random), random);
+    }
+
+    boolean isOf(TrafficRouter otherRouter, RequestConditions otherConditions) {
+        return router.equals(otherRouter) && conditions.equals(otherConditions);
+    }
+
+    TrafficRouter router() {
+        return router;
+    }
+
+    RequestConditions conditions() {
+        return conditions;
+    }
+
+    List<Request> requests() {
+        return requests;
+    }
+
+    /** Returns the mean time that a request takes of each bandwidth limit. */
+    Map<Capacity, Double> linkNanos() {
+        return linkNanos;
+    }
+
+    /**
+     * Returns the time that each replica of a request takes to respond.
+     *
+     * @param links the utilization of each bandwidth limit by all declared traffic
+     */
+    static long[] responses(Request request, Function<NodeId, ReplicaDelay> delays, Map<Capacity, Double> links) {
+        var responses = new long[request.visits.size()];
+        var coordinator = delays.apply(request.coordinator);
+        for (int i = 0; i < responses.length; i++) {
+            var visit = request.visits.get(i);
+            var replica = delays.apply(visit.replica);
+            responses[i] = visit.transit + replica.service(visit.cpuNanos, visit.cpuDraw, visit.diskDraw);
+            if (!visit.replica.equals(request.coordinator)) {
+                responses[i] += replica.network(visit.networkDraw) + coordinator.network(visit.networkDraw);
+            }
+            for (var crossing : visit.crossings) {
+                double idle = 1 - links.getOrDefault(crossing.limit, 0.0);
+                responses[i] += idle > 0 ? (long) (crossing.nanos / idle) : RequestConditions.NEVER;
+            }
+        }
+        return responses;
+    }
+}

@@ -1,0 +1,143 @@
+package io.ringsim.run;
+
+import io.ringsim.check.expectation.MetricThreshold;
+import io.ringsim.history.RunLog;
+import io.ringsim.metric.DeclaredRequests;
+import io.ringsim.metric.Period;
+import io.ringsim.process.RunningRing;
+import io.ringsim.resource.Capacity;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.fault.MessageFault;
+import io.ringsim.workload.Clients;
+import io.ringsim.workload.MeasuredRequest;
+import io.ringsim.workload.RequestType;
+import io.ringsim.workload.Workloads;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Measures the declared traffic of all tables, whenever the ring or its load has changed. It does not change the run. Not thread-safe. */
+final class TrafficMeter {
+
+    /** The sampled requests of all tables together. Their p99 has a standard error of about 5 %. */
+    private static final int SAMPLE_SIZE = 4_000;
+
+    private static final int SAMPLE_SIZE_MIN = 1_000;
+
+    /** The factor by which rare outcomes enlarge the sample: a bound on p99.9 or the maximum, or any bound under message loss. */
+    private static final int FAR_TAIL_FACTOR = 10;
+
+    /** Gossip spreads a change in many steps, which are measured together for this long, in nanoseconds. */
+    private static final long SPREADING = 250_000_000;
+
+    /** The interval of the events for the report doubles whenever the run has had so many. */
+    private static final int INTERVALS_MAX = 240;
+
+    private static final Duration FIRST_INTERVAL = Duration.ofSeconds(5);
+
+    private final RunningRing ring;
+    private final RunLog log;
+    private final Supplier<RequestConditions> conditions;
+    private final List<TrafficOutcomes> flows = new ArrayList<>();
+    private long dueAt;
+    private Duration countedAt = Duration.ZERO;
+    private Duration interval = FIRST_INTERVAL;
+
+    TrafficMeter(Scenario scenario, RunningRing ring, RunLog log, Workloads drivers, FaultInjector faults) {
+        this.ring = ring;
+        this.log = log;
+        var timeout = scenario.clientTimeout();
+        this.conditions = () -> RequestConditions.of(ring, drivers, faults.onLinks(timeout));
+        var tables = ring.design().tables();
+        double total = tables.stream()
+                .mapToDouble(table -> table.traffic().reads().peak()
+                        + table.traffic().writes().peak())
+                .sum();
+        boolean losesMessages = scenario.timeline().stream()
+                .anyMatch(
+                        step -> step.action() instanceof MessageFault fault && fault.kind() == MessageFault.Kind.LOSS);
+        boolean needsFarTail = scenario.expect().stream()
+                .anyMatch(
+                        one -> one instanceof MetricThreshold threshold && (losesMessages || threshold.isOfFarTail()));
+        for (var table : tables) {
+            for (var type : List.of(RequestType.READ, RequestType.WRITE)) {
+                var rate = type.isWrite()
+                        ? table.traffic().writes()
+                        : table.traffic().reads();
+                if (rate.peak() > 0) {
+                    int size = Math.max(SAMPLE_SIZE_MIN, (int) (SAMPLE_SIZE * rate.peak() / total))
+                            * (needsFarTail ? FAR_TAIL_FACTOR : 1);
+                    flows.add(new TrafficOutcomes(ring, table, type, rate, size, timeout));
+                }
+            }
+        }
+        if (!flows.isEmpty()) {
+            ring.traffic().observe(this::onLoadChanged);
+            ring.steadyState().onChange(() -> measureWithin(SPREADING));
+            log.faults().beforeChange(() -> measureWithin(1));
+            scheduleLog();
+        }
+    }
+
+    /** Returns all declared requests so far. */
+    DeclaredRequests requests() {
+        return new DeclaredRequests(
+                flows.stream().map(TrafficOutcomes::series).toList(), Period.fromStart(ring.now()), any -> true);
+    }
+
+    private void measureWithin(long nanos) {
+        long now = ring.clock().nanos();
+        if (dueAt <= now || dueAt > now + nanos) {
+            dueAt = now + nanos;
+            ring.simulation().events().schedule(nanos, this::measure);
+        }
+    }
+
+    private void measure() {
+        if (ring.traffic().isActive()) {
+            var current = conditions.get();
+            var links = new HashMap<Capacity, Double>();
+            flows.forEach(flow -> flow.prepare(current, links));
+            boolean hasChanged = false;
+            for (var flow : flows) {
+                hasChanged |= flow.update(links);
+            }
+            if (hasChanged
+                    && interval.compareTo(FIRST_INTERVAL) > 0
+                    && ring.now().minus(countedAt).toSeconds() > 0) {
+                logRequests(); // a long interval must not dilute a short burst
+            }
+        }
+    }
+
+    private void onLoadChanged() {
+        measure();
+        if (!ring.traffic().isActive()) {
+            flows.forEach(flow -> flow.series().outcomes().put(ring.now(), Collections.emptyMap()));
+            logRequests();
+        }
+    }
+
+    private void scheduleLog() {
+        ring.simulation().events().schedule(interval.toNanos(), () -> {
+            if (ring.traffic().isActive()) {
+                logRequests();
+                interval = interval.multipliedBy(ring.now().dividedBy(interval) >= INTERVALS_MAX ? 2 : 1);
+                scheduleLog();
+            }
+        });
+    }
+
+    private void logRequests() {
+        var period = new Period(countedAt, ring.now());
+        countedAt = ring.now();
+        var byTable = requests().in(List.of(period)).coarse().stream()
+                .collect(Collectors.groupingBy(MeasuredRequest::workload, TreeMap::new, Collectors.toList()));
+        byTable.values().forEach(requests -> log.onEvent(ring.now(), new Clients.Counted(period.length(), requests)));
+    }
+}

@@ -1,0 +1,335 @@
+package io.ringsim.run;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import io.ringsim.file.ScenarioReader;
+import io.ringsim.history.Limit;
+import io.ringsim.history.PhaseRun;
+import io.ringsim.history.RunListener;
+import io.ringsim.history.RunResult;
+import io.ringsim.input.Problems;
+import io.ringsim.input.Source;
+import io.ringsim.metric.Phase;
+import io.ringsim.verdict.Warning;
+import io.ringsim.verdict.WarningKind;
+import io.ringsim.workload.RequestStats;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The verdict on the traffic that tables declare. Each expected value is arithmetic, or comes from real requests. */
+class DeclaredTrafficTest {
+
+    private static final String LEAVE = "{ at: 10s, do: decommission, node: n4 }";
+
+    /** A node serves 40,000 replica reads per second. Four nodes are 82.5 % busy, and three would be 110 % busy. */
+    private static final String BUSY = "data_per_node: 10MiB, reads: 66k/s";
+
+    private static final String LIGHT = "data_per_node: 10MiB, reads: 1k/s";
+
+    private static RunResult run(String table, String steps, String... settings) {
+        var text = """
+    ringsim: 1
+    ring: { datacenters: { dc1: { nodes: 4, num_tokens: 1, tokens: even } } }
+    keyspaces: { ks: { replication: { class: NetworkTopologyStrategy, dc1: 3 }, tables: { t: { %s } } } }
+    model: { disk: { read_size: 0B } }
+    timeline: [%s]
+    """.formatted(table, steps);
+        var scenario = ScenarioReader.read(Source.of("traffic", text), Path.of("."), List.of(settings), new Problems());
+        return new RingRunner().run(scenario, scenario.seed(), RunListener.SILENT);
+    }
+
+    private static double metric(RunResult run, String column) {
+        return requireNonNull(run.metrics().get(column), column);
+    }
+
+    private static PhaseRun phase(RunResult run, Phase phase) {
+        return run.phases().stream()
+                .filter(one -> one.phase() == phase)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void aRingThatIsTooSmallAfterwardsFailsWithItsCause() {
+        var run = run(BUSY, LEAVE, "expect=[{ p99: 20ms }]");
+
+        assertThat(run.summary()).contains("after the change", "the CPU of n", "is overloaded");
+        assertThat(phase(run, Phase.BEFORE).busiest().orElseThrow().peak()).isCloseTo(0.825, withinPercentage(1));
+        assertThat(phase(run, Phase.AFTER).busiest().orElseThrow().mean()).isCloseTo(1.1 * 3 / 4, withinPercentage(3));
+    }
+
+    @Tag("full")
+    @Test
+    void aSlightOverloadIsFollowedUntilRequestsTimeOut() {
+        var run = run(BUSY.replace("66k", "80.8k"), "", "expect=[{ error_rate: 1% }]");
+
+        // At 101 %, the queue reaches the timeout after 500 s.
+        assertThat(run.summary()).contains("is overloaded (101.0%)");
+        assertThat(run.clients().orElseThrow().summary()).contains("between 8m2");
+    }
+
+    @Tag("full")
+    @Test
+    void theAfterPhaseChangesNoDurationAndNoFinalDiskUse() {
+        var steps = LEAVE + ", { after: previous, fault: kill, node: n1 }";
+        var extended = run(LIGHT + ", writes: 1k/s", steps, "expect=[{ settles_within: 1m }]");
+        var plain = run(LIGHT + ", writes: 1k/s", steps, "expect=[{ settles_within: 1m }]", "limits.after=0s");
+
+        assertThat(extended.reason()).isEmpty();
+        assertThat(extended.virtualTime()).isGreaterThan(plain.virtualTime().plusMinutes(1));
+        plain.metrics().forEach((column, value) -> {
+            if (column.matches(".*(?<!_per)_s") || column.contains(".end")) {
+                assertThat(metric(extended, column)).as(column).isCloseTo(value, within(1e-3));
+            }
+        });
+    }
+
+    @Test
+    void aRangeWithoutAQuorumFailsItsShareOfTheRequests() {
+        var run = run(
+                LIGHT, "{ at: 0s, fault: kill, node: [n1, n3] }", "ring.datacenters.dc1.nodes=8", "limits.after=20s");
+
+        assertThat(metric(run, "clients.error_rate_percent")).isCloseTo(100.0 / 8, withinPercentage(0.1));
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @ValueSource(strings = {"1m", "2d"})
+    void aShortOverloadIsMeasuredExactlyAtAnyTime(String time) {
+        var run = run(
+                BUSY,
+                "{ at: " + time + ", fault: kill, node: n1, restart_after: 2m }",
+                "expect=[{ availability: 99% }]");
+
+        assertThat(metric(run, "cpu.peak_percent")).isGreaterThan(110);
+        assertThat(metric(run, "cpu.saturated_s")).isCloseTo(120, withinPercentage(3));
+        assertThat(run.summary()).contains("during the change");
+    }
+
+    @Test
+    void aBoundThatNamesItsPeriodIgnoresThePhases() {
+        assertThat(run(BUSY, LEAVE, "expect=[{ p99: 20ms, before: decommission n4, workload: ks.t, type: read }]")
+                        .reason())
+                .isEmpty();
+    }
+
+    @Test
+    void aPauseBetweenTwoUpdatesDelaysRequests() {
+        var run = run(
+                LIGHT + ", consistency: ALL", "{ at: 1200ms, fault: pause, node: n1, for: 500ms }", "limits.after=1s");
+
+        assertThat(phase(run, Phase.DURING).clients().p99().toMillis()).isBetween(490L, 520L);
+        assertThat(metric(run, "clients.failed")).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "loss, message: READ",
+                "delay, latency: 3s",
+                "bandwidth, node: n1, rate: 10KiB/s",
+                "hold, between: [n1, n2]"
+            })
+    void aFaultOfTheNetworkFailsDeclaredRequests(String fault) {
+        var run = run(LIGHT + ", consistency: ALL", "{ at: 1s, fault: " + fault + ", for: 10s }", "limits.after=0s");
+
+        assertThat(phase(run, Phase.DURING).clients().errorRate()).isGreaterThan(0.1);
+        assertThat(run.warnings())
+                .extracting(Warning::kind)
+                .contains(WarningKind.FAILED_REQUESTS)
+                .doesNotContain(WarningKind.UNMATCHED_FAULT);
+    }
+
+    @Test
+    void shedWritesBecomeHints() {
+        var run = run(
+                "data_per_node: 10MiB, writes: 2k/s",
+                "{ at: 30s, do: wait }",
+                "ring.datacenters.dc1.nodes=3",
+                "model.cpu={ cores: 1, per_request: 1ms }",
+                "limits.after=0s");
+
+        // Each queue is full after 10 s, and then sheds half of the writes.
+        assertThat(metric(run, "pending_hints.end")).isCloseTo(20 * 1000, withinPercentage(10));
+    }
+
+    @Test
+    void aPhaseWithFewRequestsOfAWorkloadIsNotChecked() {
+        var run = run("rows: 10, row: 10B", LEAVE, "workload={ rate: 1/s }", "expect=[{ p99: 50ms }]");
+
+        assertThat(run.expectations().get(0).detail()).contains("not checked before or during");
+    }
+
+    @Tag("full")
+    @Test
+    void aLongQuietTimeDoesNotHideTheErrorsOfAWorkload() {
+        var run = run(
+                "rows: 10, row: 10B",
+                "{ at: 9m, fault: kill, node: n1, restart_after: 10s }",
+                "workload={ rate: 1/s, consistency: ALL }",
+                "expect=[{ error_rate: 5% }]");
+
+        assertThat(metric(run, "clients.error_rate_percent")).isLessThan(5);
+        assertThat(run.summary()).contains("during the change");
+    }
+
+    @Tag("full")
+    @Test
+    void aLongHealthyTimeDoesNotHideAnOverloadAtTheEnd() {
+        assertThat(run(
+                                "data_per_node: 10MiB, reads: ['hold(40k/s, 24h)', 'hold(160k/s, 1s)']",
+                                "",
+                                "expect=[{ p99: 20ms }]")
+                        .summary())
+                .contains("5s at the end");
+    }
+
+    @Tag("full")
+    @Test
+    void declaredTrafficDoesNotHideTheErrorsOfAWorkload() {
+        var run = run(
+                LIGHT,
+                "{ at: 1s, fault: kill, node: n1, restart_after: 10s }",
+                "keyspaces.ks.tables.rows={ rows: 1, row: 1B }",
+                "workload={ rate: 1/s, consistency: ALL }",
+                "expect=[{ error_rate: 1% }]");
+
+        assertThat(run.summary()).contains("in the workloads");
+    }
+
+    @Test
+    void aDatacenterWithoutACoordinatorMissesItsBound() {
+        var run = run(
+                LIGHT,
+                "{ at: 1s, fault: kill, node: all, restart_after: 5s }",
+                "limits.after=0s",
+                "expect=[{ failed_requests: 0, dc: dc1 }]");
+
+        assertThat(run.expectations().get(0).failsRun()).isTrue();
+    }
+
+    @Test
+    void aSweepForBugsIsNotExtended() {
+        assertThat(run(LIGHT, "", "operations={ mix: [cleanup], from: 1s, until: 5s }")
+                        .virtualTime())
+                .isLessThan(Duration.ofMinutes(1));
+    }
+
+    @Test
+    void theBytesOfACrashedReceiverCount() {
+        var join = "{ at: 1s, do: bootstrap, node: n5, retry: 5s }";
+        var plain = run("data_per_node: 1GiB", join);
+        var crashed = run(
+                "data_per_node: 1GiB",
+                join + ", { when: n5 has received 50%, fault: crash, node: n5, restart_after: 5s }");
+
+        assertThat(metric(crashed, "streamed_bytes"))
+                .isCloseTo(1.5 * metric(plain, "streamed_bytes"), withinPercentage(5))
+                .isCloseTo(metric(crashed, "streamed_out_bytes"), withinPercentage(2));
+    }
+
+    @Test
+    void aStallIsNotBlamedOnTheThrottle() {
+        var run = run("data_per_node: 960MiB", LEAVE + ", { when: n4 has sent 40%, fault: pause, node: n4, for: 25s }");
+
+        var limits = run.operations().get(0).limits();
+        assertThat(limits).extracting(Limit::kind).containsExactly(Limit.Kind.THROTTLE, Limit.Kind.STALL);
+        assertThat(limits.get(0).time().toMillis()).isCloseTo(1000 * 960 / 24, withinPercentage(5));
+        assertThat(limits.get(1).time().toMillis()).isCloseTo(25_000, withinPercentage(5));
+    }
+
+    /** A ring whose nodes serve 25 replica requests per second, so that real requests can saturate it. */
+    record SmallRing(String profile, int nodes, int tokens, String level, int writePercent, String fault) {
+
+        RequestStats run(boolean isReal, double rate, String steps, String... more) {
+            var table = String.format(
+                    Locale.ROOT,
+                    "data_per_node: 1MiB, reads: %.3f/s, writes: %.3f/s, consistency: %s",
+                    rate * (100 - writePercent) / 100,
+                    rate * writePercent / 100,
+                    level);
+            var settings = new ArrayList<>(List.of(
+                    "profile=" + profile,
+                    "ring.datacenters.dc1={ nodes: " + nodes + ", num_tokens: " + tokens
+                            + (tokens == 1 ? ", tokens: even }" : " }"),
+                    "model.cpu={ cores: 1, per_request: 40ms }",
+                    "limits.after=0s"));
+            settings.addAll(List.of(more));
+            if (isReal) {
+                settings.add(String.format(
+                        Locale.ROOT,
+                        "workload={ rate: %.3f/s, arrivals: poisson, routing: random, consistency: %s, mix: { writes: %d%%, deletes: 0%% }, keys: { count: 500 } }",
+                        rate,
+                        level,
+                        writePercent));
+            }
+            return DeclaredTrafficTest.run(
+                            isReal ? "rows: 1, row: 1B" : table.replaceAll("\\w+: 0.000/s, ", ""),
+                            steps,
+                            settings.toArray(String[]::new))
+                    .clients()
+                    .orElseThrow()
+                    .total();
+        }
+
+        boolean isSaturated(boolean isReal, double rate) {
+            // At ONE, speculative retries can double the real load of a busy ring. Declared traffic does not model that
+            // load.
+            var retries = "model.speculative_retry=" + (level.equals("ONE") ? "NONE" : "99p");
+            return run(isReal, rate, "{ at: 100s, do: wait }", retries).errorRate() > 0.01;
+        }
+    }
+
+    static List<SmallRing> smallRings() {
+        return List.of(
+                new SmallRing("ringsim", 3, 1, "ALL", 0, "kill, node: n1, restart_after: 1m"),
+                new SmallRing("5.0", 4, 16, "QUORUM", 100, "pause, node: n2, for: 30s"),
+                new SmallRing("5.0", 6, 1, "QUORUM", 50, "kill, node: [n1, n2], restart_after: 1m"),
+                new SmallRing(
+                        "ringsim", 5, 16, "LOCAL_QUORUM", 20, "partition, between: [[n1, n2], [n3, n4, n5]], for: 1m"),
+                new SmallRing("ringsim", 4, 1, "QUORUM", 80, "loss, message: MUTATION, rate: 30%, for: 1m"),
+                new SmallRing("5.0", 4, 1, "ONE", 0, "loss, message: READ, rate: 70%, for: 1m"));
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @MethodSource("smallRings")
+    void theErrorRateIsThatOfRealRequests(SmallRing ring) {
+        var steps = "{ at: 20s, fault: " + ring.fault + " }, { at: 100s, do: wait }";
+        var real = ring.run(true, 8, steps);
+
+        double rate = real.errorRate();
+        double confidence99 = 2.58 * Math.sqrt(rate * (1 - rate) / real.count());
+        assertThat(ring.run(false, 8, steps).errorRate()).isPositive().isCloseTo(rate, within(confidence99));
+    }
+
+    @Tag("nightly")
+    @ParameterizedTest
+    @MethodSource("smallRings")
+    void realRequestsSaturateTheRingAtTheSameRate(SmallRing ring) {
+        double low = 10;
+        double high = 200;
+        while (high > 1.01 * low) {
+            double rate = Math.sqrt(low * high);
+            if (ring.isSaturated(false, rate)) {
+                high = rate;
+            } else {
+                low = rate;
+            }
+        }
+
+        assertThat(ring.isSaturated(true, 0.9 * low)).as("below %s/s", low).isFalse();
+        assertThat(ring.isSaturated(true, 1.1 * low)).as("above %s/s", low).isTrue();
+    }
+}
