@@ -147,7 +147,11 @@ class ArchiveTest {
             ./ringsim version | grep 'cli.Commands source'
             RINGSIM_CDS=off ./ringsim version | grep 'cli.Commands source'
             """))
-                .containsSubsequence("source: file:", "passed (profile ringsim, seed 42)\n0\n", "source: shared objects file", "source: file:");
+                .containsSubsequence(
+                        "source: file:",
+                        "passed (profile ringsim, seed 42)\n0\n",
+                        "source: shared objects file",
+                        "source: file:");
     }
 
     @Test
