@@ -63,6 +63,7 @@ class AdminPagesTest {
     }
 
     private static HostedNode drained(String name, String problem) {
-        return new HostedNode(new NodeId(name), true, Mode.DRAINED, 1, "", Optional.of(problem), Optional.empty());
+        return new HostedNode(
+                new NodeId(name), true, Mode.DRAINED, 1, "", Optional.of(problem), Optional.empty(), false);
     }
 }

@@ -28,7 +28,7 @@ sealed interface GatewayMessage extends WireMessage {
      * The state of a member's host, and the ring as its coordinator sees it.
      *
      * @param isServing whether the host coordinates requests
-     * @param notReady why requests at QUORUM may be unavailable
+     * @param notReady why the host is cut off from its data, by the rule of {@link Readiness}
      * @param members the members of the ring in name order; empty unless the host is serving
      */
     record HostStatus(

@@ -416,7 +416,7 @@ final class HostActor extends AbstractBehavior<Command> {
 
     private Behavior<Command> onNodeState(Node.State state) {
 
-        nodes.observe(state);
+        nodes.observe(state, settings.name());
         warnOfAbsence(state);
         wiring.onLiveness(nodes.up());
         nodes.actor(state.node())
@@ -535,6 +535,9 @@ final class HostActor extends AbstractBehavior<Command> {
     private Behavior<Command> onGetState(GetState command) {
         var metrics = wiring.metrics(
                 streams.metrics(), listeners.map(CqlListeners::clients).orElseGet(TreeMap::new), absence.tables());
+        if (nodes.observe(metrics.stores())) {
+            publishNodeChanges();
+        }
         var all = nodes.all(StoreProblems.of(metrics.stores(), settings, disks));
         command.replyTo().tell(new State(phase, all, layer.endpoints(), streams.netstats(), metrics));
         return this;
@@ -583,8 +586,12 @@ final class HostActor extends AbstractBehavior<Command> {
                 && command.tokens().isEmpty()) {
             nodes.problem(node, Optional.empty());
             return onOperate(new Operate(starts.joining(node), command.replyTo()));
-        } else if (nodes.has(node) || layer.hosts().hostOf(node).isPresent()) {
+        } else if (isNameInUse(node)) {
             return refuse(command.replyTo(), "the ring already has a node " + node);
+        } else if (nodes.has(node)) {
+            return refuse(
+                    command.replyTo(),
+                    "this host already has the directory of a node " + node + "; use another name, or another host");
         } else if (!NODE_NAME.matcher(node.value()).matches()) {
             return refuse(
                     command.replyTo(),
@@ -601,6 +608,12 @@ final class HostActor extends AbstractBehavior<Command> {
         scheduleRepairs(node);
         start(node);
         return onOperate(new Operate(starts.joining(node), command.replyTo()));
+    }
+
+    private boolean isNameInUse(NodeId node) {
+        return layer.endpoints().stream()
+                .anyMatch(endpoint ->
+                        endpoint.node().equals(node) && !endpoint.status().hasLeft());
     }
 
     private Behavior<Command> onStopNode(

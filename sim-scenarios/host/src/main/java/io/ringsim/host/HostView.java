@@ -2,8 +2,10 @@ package io.ringsim.host;
 
 import akka.actor.typed.ActorRef;
 import io.ringsim.node.Node;
+import io.ringsim.ring.NodeId;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /**
  * What an embedded host publishes whenever its nodes change.
@@ -19,7 +21,8 @@ record HostView(
         List<ActorRef<Node.Command>> running) {
     static final HostView STARTING = new HostView(RingHost.Phase.WAITING, List.of(), Optional.empty(), List.of());
 
-    record Member(ActorRef<Node.Command> actor, Node.State state) {}
+    /** A node of the ring, and those stores of its host that reject requests. */
+    record Member(ActorRef<Node.Command> actor, Node.State state, SortedMap<NodeId, HostMetrics.Store> impaired) {}
 
     /** Returns what the host waits for, or empty once each of its nodes has joined the ring or stopped. */
     Optional<String> startingReason() {
@@ -33,14 +36,6 @@ record HostView(
                 .filter(node -> node.running() && node.isOutsideRing())
                 .findFirst()
                 .map(node -> node.problemDescription().orElse(node.node() + " is " + node.mode()));
-    }
-
-    /** Returns why clients cannot reach a node that should serve them, or empty. */
-    Optional<String> cqlProblem() {
-        return nodes.stream()
-                .filter(node -> node.cqlProblem().isPresent())
-                .findFirst()
-                .map(node -> node.node() + ": " + node.cqlProblem().orElseThrow());
     }
 
     /** Returns whether operations can run: the host has started, or the join of a node has hit a problem. */

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param problem why the node is not running, why its last attempt to join failed, or what is wrong with its disk or
  *     tables
  * @param closed why clients cannot reach the node's CQL server; empty if they can, or if it has none
+ * @param awaitsVote true from its start until the node is a voter of the metadata log, or is not needed as one
  */
 public record HostedNode(
         NodeId node,
@@ -23,33 +24,38 @@ public record HostedNode(
         int generation,
         String activity,
         Optional<String> problem,
-        Optional<String> closed) {
+        Optional<String> closed,
+        boolean awaitsVote) {
     static HostedNode of(NodeId node) {
-        return new HostedNode(node, false, Mode.STARTING, 0, "", Optional.empty(), Optional.empty());
+        return new HostedNode(node, false, Mode.STARTING, 0, "", Optional.empty(), Optional.empty(), false);
     }
 
     HostedNode running(boolean now) {
-        return new HostedNode(node, now, mode, generation, activity, problem, closed);
+        return new HostedNode(node, now, mode, generation, activity, problem, closed, awaitsVote);
     }
 
     HostedNode with(Mode now) {
-        return new HostedNode(node, running, now, generation, activity, problem, closed);
+        return new HostedNode(node, running, now, generation, activity, problem, closed, awaitsVote);
     }
 
     HostedNode withGeneration(int known) {
-        return new HostedNode(node, running, mode, known, activity, problem, closed);
+        return new HostedNode(node, running, mode, known, activity, problem, closed, awaitsVote);
     }
 
     HostedNode withActivity(String step) {
-        return new HostedNode(node, running, mode, generation, step, problem, closed);
+        return new HostedNode(node, running, mode, generation, step, problem, closed, awaitsVote);
     }
 
     HostedNode with(Optional<String> changed) {
-        return new HostedNode(node, running, mode, generation, activity, changed, closed);
+        return new HostedNode(node, running, mode, generation, activity, changed, closed, awaitsVote);
     }
 
     HostedNode closed(Optional<String> reason) {
-        return new HostedNode(node, running, mode, generation, activity, problem, reason);
+        return new HostedNode(node, running, mode, generation, activity, problem, reason, awaitsVote);
+    }
+
+    HostedNode awaitingVote(boolean now) {
+        return new HostedNode(node, running, mode, generation, activity, problem, closed, now);
     }
 
     /** {@return the node's name and its problem, or empty if it has no problem} */

@@ -43,6 +43,9 @@ final class HostedNodes {
     /** The running nodes that do not join until they are resumed. */
     private final SortedSet<NodeId> cancelled = new TreeSet<>();
 
+    /** The stores that rejected requests when they were last sampled. */
+    private final SortedMap<NodeId, HostMetrics.Store> impaired = new TreeMap<>();
+
     private final boolean isEmbedded;
 
     HostedNodes(Collection<NodeId> nodes, boolean isEmbedded) {
@@ -111,10 +114,27 @@ final class HostedNodes {
                 && current.isOutsideRing();
     }
 
-    void observe(Node.State state) {
+    /** Only a node that starts waits for its vote. Otherwise one vacancy would make all hosts without a voter unready. */
+    void observe(Node.State state, String host) {
         if (actors.containsKey(state.node())) {
             states.put(state.node(), state);
+            if (state.mode() == Mode.NORMAL) {
+                change(
+                        state.node(),
+                        node -> node.awaitingVote(node.awaitsVote() && Readiness.isDueToVote(state, host)));
+            }
         }
+    }
+
+    /** Records a sample of the stores, and returns whether it may have changed the {@link #view}. */
+    boolean observe(SortedMap<NodeId, HostMetrics.Store> stores) {
+        boolean wasImpaired = !impaired.isEmpty();
+        impaired.clear();
+        impaired.putAll(stores);
+        impaired.values()
+                .removeIf(store -> !StoreProblems.rejectsWrites(store)
+                        && store.quarantined().isEmpty());
+        return wasImpaired || !impaired.isEmpty();
     }
 
     /**
@@ -152,7 +172,7 @@ final class HostedNodes {
                 .filter(state -> state.knowledge().view().ring().isMember(state.node()))
                 .min(Comparator.comparing((Node.State state) -> COORDINATING.indexOf(state.mode()))
                         .thenComparing(state -> -state.knowledge().up().size()))
-                .map(state -> new HostView.Member(actor(state.node()).orElseThrow(), state));
+                .map(state -> new HostView.Member(actor(state.node()).orElseThrow(), state, new TreeMap<>(impaired)));
         return new HostView(
                 phase,
                 all().stream()
@@ -166,7 +186,7 @@ final class HostedNodes {
 
     void started(NodeId node, ActorRef<Node.Command> actor) {
         actors.put(node, actor);
-        known.put(node, HostedNode.of(node).running(true));
+        known.put(node, HostedNode.of(node).running(true).awaitingVote(true));
     }
 
     /** Returns whether a node runs, and has not yet reported the state that it loaded from disk. */

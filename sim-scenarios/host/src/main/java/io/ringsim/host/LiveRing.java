@@ -137,16 +137,6 @@ public record LiveRing(
                 .orElseGet(() -> !host.metrics().down().contains(node));
     }
 
-    /** Returns whether a node is up and, as far as this host knows, can serve requests for the keyspace. */
-    boolean serves(NodeId node, String keyspace) {
-        var store = Optional.ofNullable(host.metrics().stores().get(node));
-        return isUp(node)
-                && store.filter(StoreProblems::rejectsWrites).isEmpty()
-                && store.stream()
-                        .flatMap(found -> found.quarantined().keySet().stream())
-                        .noneMatch(table -> table.keyspace().equals(keyspace));
-    }
-
     private static String state(Status status) {
         return switch (status) {
             case BOOT, BOOT_REPLACE -> "Joining";

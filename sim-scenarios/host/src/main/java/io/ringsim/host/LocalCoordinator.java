@@ -46,7 +46,7 @@ final class LocalCoordinator {
     private final Duration waitsUntil;
     private final boolean hasEphemeralVolume;
     private Node.State state;
-    private Optional<String> withoutQuorum;
+    private Optional<String> notReady = Optional.empty();
     private boolean isServing;
 
     /**
@@ -68,20 +68,17 @@ final class LocalCoordinator {
         this.hasEphemeralVolume =
                 Following.of(system).filter(Following::isEphemeral).isPresent();
         this.waitsUntil = clock.now().plus(PEER_TIMEOUT);
-        this.withoutQuorum = withoutQuorum();
     }
 
     ActorRef<Node.Command> actor() {
         return actor;
     }
 
-    void update(Node.State next) {
-        boolean hasRingChanged = !next.knowledge().equals(state.knowledge());
-        state = next;
-        session.updateState(next);
-        if (hasRingChanged) {
-            withoutQuorum = withoutQuorum();
-        }
+    void update(HostView.Member node) {
+        state = node.state();
+        session.updateState(state);
+        var readiness = new Readiness(state, state.knowledge().alive(state.node()), node.impaired());
+        notReady = readiness.cutOffReason().or(this::tooFewNodes);
     }
 
     /** Returns whether the members that are down really are, because their state has had the time to arrive. */
@@ -93,12 +90,7 @@ final class LocalCoordinator {
         isServing = isServing || isSettled();
         return isServing
                 ? new HostStatus(
-                        settings.ring().cluster(),
-                        settings.location().datacenter(),
-                        true,
-                        withoutQuorum,
-                        members(),
-                        down())
+                        settings.ring().cluster(), settings.location().datacenter(), true, notReady, members(), down())
                 : HostStatus.notServing(state.node() + " is waiting for the state of " + down());
     }
 
@@ -112,31 +104,26 @@ final class LocalCoordinator {
                 .toList();
     }
 
-    /** Checks the keyspaces of the configuration and of the persistence plugins, or all keyspaces if none is configured. */
-    private Optional<String> withoutQuorum() {
+    /**
+     * Returns why the ring is too small for the application's tables, even with all nodes up. Checks the keyspaces of the
+     * configuration and of the persistence plugins, or all keyspaces if none is configured.
+     */
+    private Optional<String> tooFewNodes() {
         var configured =
                 settings.ring().keyspaces().stream().map(Keyspace::name).toList();
-        var ring = state.knowledge().view().ring();
-        var isUp = state.knowledge().alive(state.node());
+        var ring = state.ring();
         for (var keyspace : state.knowledge().keyspaces()) {
             int quorum = ConsistencyLevel.QUORUM.required(keyspace.replication(), ring, "");
-            long up = ring.tokens().stream()
-                    .mapToLong(token -> keyspace.replication().replicas(ring, token).stream()
-                            .filter(isUp)
-                            .count())
-                    .min()
-                    .orElse(0);
+            int replicas =
+                    keyspace.replication().replicas(ring, ring.tokens().get(0)).size();
             boolean isNeeded = configured.isEmpty()
                     || configured.contains(keyspace.name())
                     || persistenceKeyspace.equals(Optional.of(keyspace.name()));
-            if (up < quorum && isNeeded) {
+            if (replicas < quorum && isNeeded) {
                 return Optional.of("QUORUM in keyspace " + keyspace.name() + " needs " + quorum
-                        + " replicas, but some ranges have " + up
-                        + (down().isEmpty()
-                                ? "; add nodes, or correct its replication "
-                                        + keyspace.replication().options() + ". This host is in datacenter "
-                                        + settings.location().datacenter()
-                                : " up; these nodes are down: " + down()));
+                        + " replicas, but it has " + replicas + "; add nodes, or correct its replication "
+                        + keyspace.replication().options() + ". This host is in datacenter "
+                        + settings.location().datacenter());
             }
         }
         return Optional.empty();

@@ -42,7 +42,7 @@ final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
     private final HostDisks disks;
     private final Hosts hosts;
 
-    /** An embedded host has its own definition of readiness, which its {@link RingGateway} logs. */
+    /** The {@link RingGateway} logs the readiness of an embedded host, whose member can also use other hosts. */
     private final boolean isEmbedded;
 
     private Optional<String> lastLogged = Optional.of("");

@@ -150,8 +150,10 @@ public final class Ring implements Extension {
     }
 
     /**
-     * Waits until this member's nodes have joined the ring and opened their CQL ports, and every range of the configured keyspaces
-     * has a quorum of replicas that are up. If no keyspace is configured, all keyspaces count. Then creates the tables that the ring
+     * Waits until this member's nodes have joined the ring, have opened their CQL ports, and are voters if they are due to be.
+     * The ring must have enough nodes for QUORUM, and the member must reach a majority of them, or a quorum of every range.
+     * An outage of some ranges therefore leaves the member ready.
+     * Then creates the tables that the ring
      * lacks: the configured ones, and those of the selected persistence plugins. There is no timeout. Within ten seconds, a warning
      * with the {@link #notReadyReason} is logged.
      *

@@ -261,7 +261,7 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
             var current = previous.filter(known -> known.actor().equals(node.actor()))
                     .orElseGet(() -> new LocalCoordinator(
                             getContext().getSystem(), supervisors.element().settings(), node, status.isServing()));
-            current.update(node.state());
+            current.update(node);
             return current;
         });
         publish();
@@ -348,7 +348,7 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
                 .or(() -> coordinator.isPresent() && !status.isServing()
                         ? status.notReady()
                         : router.status().notReady())
-                .or(view::cqlProblem);
+                .or(() -> Readiness.pendingStep(view.nodes()));
     }
 
     /** Passes the current state to the other members, the application and the supervisor. */

@@ -9,7 +9,8 @@ import java.util.function.Supplier;
 /**
  * The readiness check of an embedded ring, for Akka Management. Name this class in
  * {@code akka.management.health-checks.readiness-checks}. Do not use it as a liveness check: a restart does not help a member
- * that waits for the others. Thread-safe.
+ * that waits for the others. As on a deployed host, an outage of some ranges does not fail the check.
+ * Thread-safe.
  */
 public final class RingHealthCheck implements Supplier<CompletionStage<Boolean>> {
     private final Ring ring;

@@ -368,8 +368,9 @@ public final class RingHost {
     public static Behavior<Command> create(HostSettings settings) {
         return Behaviors.setup(context -> {
             var gateway = Ring.get(context.getSystem()).gateway();
-            Ring.get(context.getSystem()).declareTables(settings);
+            // In this order, or the creation of the tables would end with the failure of the previous host.
             gateway.tell(new RingGateway.Register(context.getSelf(), settings));
+            Ring.get(context.getSystem()).declareTables(settings);
             return HostSupervisor.create(settings, gateway, Optional.empty());
         });
     }

@@ -333,10 +333,11 @@ class PersistencePluginsTest {
                 + "ringsim.host { nodes = 3, data-directory = other }, ringsim.persistence.replication-factor = 1"));
         members.await(ring.ready());
 
+        ring.init().node("shop-2").stop();
         ring.init().node("shop-3").stop();
         members.runFor(60);
 
-        assertThat(ring.notReadyReason().orElseThrow()).contains("QUORUM in keyspace persistence");
+        assertThat(ring.notReadyReason().orElseThrow()).contains("keyspace persistence have no quorum");
     }
 
     @Test

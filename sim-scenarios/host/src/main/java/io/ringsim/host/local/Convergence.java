@@ -1,7 +1,6 @@
 package io.ringsim.host.local;
 
-import io.ringsim.metadata.Voter;
-import io.ringsim.node.Mode;
+import io.ringsim.host.Readiness;
 import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
 import java.util.List;
@@ -64,13 +63,8 @@ record Convergence(List<Node.State> side, Predicate<NodeId> delayed, List<NodeId
     /** Returns a change of the metadata log's voters that is still to come after a node of this host has joined or left. */
     Optional<String> pendingVoter(String host) {
         for (var state : side) {
-            var saved = state.record().metadata();
-            var entry = saved.committed().orElseThrow();
-            var view = state.knowledge().view();
-            var self = new Voter(state.node(), saved.incarnation(), view.location(state.node()), host);
-            boolean volunteers = state.mode() == Mode.NORMAL
-                    && !saved.isVoter(state.node())
-                    && !entry.withCandidate(self, view.leaving()).equals(entry);
+            var entry = state.record().metadata().committed().orElseThrow();
+            boolean volunteers = Readiness.isDueToVote(state, host);
             if (entry.hasMajority(state.knowledge().alive(state.node()).and(delayed.negate()))
                     && !delayed.test(state.node())
                     && (volunteers || entry.voterNames().stream().anyMatch(departed::contains))) {
