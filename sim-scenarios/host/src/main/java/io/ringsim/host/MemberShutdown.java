@@ -136,12 +136,16 @@ final class MemberShutdown {
         }
     }
 
+    /** After {@code prepareForFullClusterShutdown}, no member can join, and the others may stop much later. */
     private boolean areAllMembersStopping() {
-        return CollectionConverters.asJava(Cluster.get(system).state().members()).stream()
-                .filter(member -> !member.address().equals(system.address()))
-                .filter(member -> !List.of(MemberStatus.leaving(), MemberStatus.exiting(), MemberStatus.down())
-                        .contains(member.status()))
-                .allMatch(member -> others.containsKey(RingGateway.idOf(member.address())));
+        boolean isFullShutdown = List.of(MemberStatus.shuttingDown(), MemberStatus.shutDown())
+                .contains(Cluster.get(system).selfMember().status());
+        return isFullShutdown
+                || CollectionConverters.asJava(Cluster.get(system).state().members()).stream()
+                        .filter(member -> !member.address().equals(system.address()))
+                        .filter(member -> !List.of(MemberStatus.leaving(), MemberStatus.exiting(), MemberStatus.down())
+                                .contains(member.status()))
+                        .allMatch(member -> others.containsKey(RingGateway.idOf(member.address())));
     }
 
     private Duration timeoutOf(String phase) {
