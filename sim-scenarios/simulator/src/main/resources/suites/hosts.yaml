@@ -3,17 +3,23 @@ ringsim: 1
 name: hosts
 description: Whole hosts with CQL clients found a ring, under random faults, operations and schema changes.
 membership: akka-cluster
+drawn: [racks, replication]
 ring:
   founding: true
   nodes_per_host: 2
-  # Each host has a rack to itself, including those that join, so that no host has two replicas of a row.
-  datacenters: { dc1: { nodes: 8, racks: [r1, r2, r3, r4, r5, r6, r7, r8], num_tokens: 4 } }
+  changing_addresses: true
+  # This line and commitlog_sync are the settings of examples/deployment/host.conf.
+  host_config: "ringsim.host { cluster-name = Shop, repair-interval = 1d }"
+  datacenters: { dc1: { nodes: 8, num_tokens: 4 } }
 keyspaces:
   shop:
-    replication: { class: NetworkTopologyStrategy, dc1: 3 }
     tables:
       orders: { rows: 60, row: 100B }
+  archive: # a second replication, without clients
+    tables:
+      invoices: { rows: 10, row: 50B }
 model:
+  commitlog_sync: group(10ms)
   stream_throughput_outbound: 2KiB/s # slow, so that faults hit running streams
 workload:
   transport: cql

@@ -26,11 +26,13 @@ import java.util.stream.IntStream;
 final class HostingReader {
     private static final String NODES_PER_HOST = "nodes_per_host";
     private static final String FOUNDING = "founding";
+    private static final String CHANGING_ADDRESSES = "changing_addresses";
     private static final String CONFIG = "host_config";
     private static final int NODES_MAX = 8;
 
     /** The keys of {@code ringsim.host} that no other part of a scenario decides. */
-    private static final List<String> HOST_KEYS = List.of("bootstrap-retry", "cluster-name");
+    private static final List<String> HOST_KEYS =
+            List.of("bootstrap-retry", "cluster-name", "long-absence", "repair-interval");
 
     /** The sections in which users choose the keys, and {@code ringsim.host}, which has its own check. */
     private static final Pattern OPEN_SECTION = Pattern.compile("(ringsim\\.host|akka\\.(cluster\\.role|serialization"
@@ -46,6 +48,7 @@ final class HostingReader {
                 ring.read(NODES_PER_HOST, text -> Units.count(text, 1, NODES_MAX))
                         .orElse(1),
                 ring.bool(FOUNDING).orElse(false),
+                ring.bool(CHANGING_ADDRESSES).orElse(false),
                 ring.read(CONFIG, HostingReader::config).orElse(""));
         for (var key : changedKeys(hosting).keySet()) {
             symbols.requireWholeHosts(ring, key, key + " needs whole hosts", "remove " + key);
@@ -61,6 +64,9 @@ final class HostingReader {
         }
         if (hosting.isFounding()) {
             keys.put(FOUNDING, "true");
+        }
+        if (hosting.changesAddresses()) {
+            keys.put(CHANGING_ADDRESSES, "true");
         }
         if (!hosting.config().isEmpty()) {
             keys.put(CONFIG, YamlText.quoted(hosting.config()));
@@ -96,7 +102,7 @@ final class HostingReader {
                 IntStream.rangeClosed(1, hosts).mapToObj(host -> "host" + host).toList();
 
         var ring = new InlineYaml();
-        changedKeys(new Hosting(nodesPerHost, true, config)).forEach(ring::put);
+        changedKeys(new Hosting(nodesPerHost, true, false, config)).forEach(ring::put);
         ring.put(
                 "datacenters",
                 "{ dc1: { nodes: " + seeds * nodesPerHost + ", racks: " + racks + ", num_tokens: "
@@ -134,7 +140,7 @@ final class HostingReader {
                 throw new MalformedTextException(
                         "host_config cannot set ringsim.host." + decided.get(),
                         "use the settings of model: and ring:; host_config takes Akka's settings, "
-                                + String.join(" and ", HOST_KEYS));
+                                + String.join(", ", HOST_KEYS));
             }
             checkAkka(
                     config,

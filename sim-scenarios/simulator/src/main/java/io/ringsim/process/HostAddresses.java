@@ -56,7 +56,7 @@ final class HostAddresses implements VirtualNetwork.Links, NetworkObserver {
         return addresses;
     }
 
-    /** Returns the address of a new host. */
+    /** Returns an unused address for a new host, or for one that moves. */
     String add(NodeId firstNode) {
         int number = nodes.size() + 1;
         var address = "10.0." + (number >> 8) + "." + (number & 255);
@@ -64,8 +64,11 @@ final class HostAddresses implements VirtualNetwork.Links, NetworkObserver {
         return address;
     }
 
+    /** Returns the current addresses of the first hosts. */
     List<String> first(int count) {
-        return nodes.keySet().stream().limit(count).toList();
+        var current = new LinkedHashMap<NodeId, String>();
+        nodes.forEach((address, node) -> current.put(node, address));
+        return current.values().stream().limit(count).toList();
     }
 
     private @Nullable Route<Segment> route(String from, String to) {

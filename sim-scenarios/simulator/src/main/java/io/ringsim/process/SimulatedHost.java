@@ -70,7 +70,7 @@ public final class SimulatedHost implements HostDisks {
     private final RunningRing ring;
     private final Simulation simulation;
     private final WholeHosts hosts;
-    private final String address;
+
     private final List<RunningNode> nodes;
     private final HostSettings.Joining joining;
     private final Randomness random;
@@ -91,6 +91,11 @@ public final class SimulatedHost implements HostDisks {
     private Optional<Request> join = Optional.empty();
 
     private final WrongDirectories wrongDirectories;
+
+    private String address;
+
+    /** Whether a node has been NORMAL. Until then, other hosts know this one only from their lists of seeds. */
+    private boolean hasServed;
 
     private SimulatedDisk ownDisk = SimulatedDisk.empty();
     private Optional<Incarnation> process = Optional.empty();
@@ -245,6 +250,9 @@ public final class SimulatedHost implements HostDisks {
     private void launchSoon() {
         simulation.events().schedule(LAUNCH_TIME.toNanos(), () -> {
             if (isWanted && !isPaused && process.isEmpty() && (join.isPresent() || hosts.startsUnasked(nodes.get(0)))) {
+                if (hasServed) {
+                    address = hosts.relocate(nodes.get(0), random).orElse(address);
+                }
                 var next = new Incarnation(hosts.config(address));
                 refusal = WrongDirectories.refusal(next.settings, this);
                 if (refusal.isEmpty()) {
@@ -474,6 +482,7 @@ public final class SimulatedHost implements HostDisks {
         public void onEvent(Node.Event event) {
             if (!isStopping) {
                 if (event instanceof Node.ModeChanged changed && changed.mode() == Mode.NORMAL) {
+                    hasServed = true;
                     wrongDirectories.backUp(changed.node());
                 }
                 ring.onNodeEvent(event);

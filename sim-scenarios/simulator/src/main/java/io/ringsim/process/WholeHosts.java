@@ -12,6 +12,7 @@ import io.ringsim.node.Node;
 import io.ringsim.node.Subsystems;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.Randomness;
 import io.ringsim.setup.HostLayout;
 import io.ringsim.setup.RingDesign;
 import io.ringsim.streaming.StreamMessage;
@@ -140,6 +141,13 @@ final class WholeHosts implements Deployment {
     SimulatedHost hostOf(RunningNode node) {
         var known = hosts.get(node.id());
         return known != null ? known : add(planOf(node), HostSettings.Joining.defaults());
+    }
+
+    /** Returns the new address of a host that is about to start, or empty if it keeps its address. */
+    Optional<String> relocate(RunningNode first, Randomness random) {
+        return layout.changesAddresses() && random.nextBoolean()
+                ? Optional.of(addresses.add(first.id()))
+                : Optional.empty();
     }
 
     /** Returns whether a host may start without having been asked to join. A new host waits for that. */

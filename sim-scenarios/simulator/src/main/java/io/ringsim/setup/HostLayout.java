@@ -11,11 +11,12 @@ import java.util.Optional;
  *
  * @param hosts the hosts of the initial members, and of the nodes that will join
  * @param isFounding whether the caller starts the hosts of the initial members, all of which are then seeds
+ * @param changesAddresses whether a member of the ring may restart at another IP address
  * @param config HOCON for all hosts, which takes precedence over the recommended Akka settings
  */
-public record HostLayout(List<Host> hosts, boolean isFounding, String config) {
+public record HostLayout(List<Host> hosts, boolean isFounding, boolean changesAddresses, String config) {
     /** One host for each node, and a ring that is founded before it is used. */
-    public static final HostLayout DEFAULTS = new HostLayout(List.of(), false, "");
+    public static final HostLayout DEFAULTS = new HostLayout(List.of(), false, false, "");
 
     /**
      * A host. Its nodes that are configured without tokens choose {@code numTokens} each.

@@ -148,7 +148,7 @@ public record ScenarioRing(
             int count = requireNonNull(numTokens.get(replaced.getOrDefault(first, first)));
             hosts.add(new HostLayout.Host(nodes, requireNonNull(locations.get(first)), count, allocateFor));
         }
-        return new HostLayout(hosts, hosting.isFounding(), hosting.config());
+        return new HostLayout(hosts, hosting.isFounding(), hosting.changesAddresses(), hosting.config());
     }
 
     private static TokenAllocation allocation(Scenario scenario, long seed) {
