@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * lists the differences from the founding, so a change costs the same in a ring of any size. Immutable.
  *
  * @param epoch the last entry that changed the topology or the replication of a keyspace; 0 if none has
- * @param version the number of times that the natural replicas of any range have changed
+ * @param version the number of times that the natural replicas of any range, or the location of a member, have changed
  * @param founders the members at the founding
  * @param placements the nodes whose place has changed since, or is changing
  * @param departures the nodes that have left for good, oldest first
@@ -147,7 +147,20 @@ public record RingTopology(
         var all = new ArrayList<>(placements);
         all.removeIf(earlier -> earlier.node().equals(placement.node()));
         all.add(placement);
-        return new RingTopology(epoch, version, founders, all, departures, endings);
+        return new RingTopology(
+                epoch, relocates(placement) ? version + 1 : version, founders, all, departures, endings);
+    }
+
+    /** Returns whether a member replaces its lost disk in another rack. Changes that were planned with the old rack are then stale. */
+    private boolean relocates(NodePlacement placement) {
+        if (placement.status() != Status.HIBERNATE) {
+            return false;
+        }
+        var states = Stream.concat(placements.stream().map(NodePlacement::state), founders.stream());
+        var former =
+                states.filter(state -> state.node().equals(placement.node())).findFirst();
+        return former.isPresent()
+                && !former.get().location().equals(placement.state().location());
     }
 
     /** Returns a copy in which a node is a NORMAL member at the tokens that it was joining with or moving to. */

@@ -79,4 +79,10 @@ final class NodeIndex implements Hosts {
     public Optional<Address> hostOf(NodeId node) {
         return Optional.ofNullable(hosts.get(node));
     }
+
+    @Override
+    public boolean isDown(NodeId node) {
+        var number = numbers.get(node);
+        return number != null && latestDown.get(number);
+    }
 }

@@ -35,6 +35,11 @@ final class ClusterObserver {
         nodes.addAll(state.joining());
         downSince.keySet().retainAll(nodes);
 
+        // The address of a dead node can have passed to another member.
+        var withoutLiveNode = new ArrayList<>(members);
+        withoutLiveNode.remove(system.address());
+        state.knowledge().up().forEach(node -> hosts.hostOf(node).ifPresent(withoutLiveNode::remove));
+
         var down = new TreeMap<NodeId, Reconciler.Absence>();
         for (var node : nodes) {
             var host = hosts.hostOf(node);
@@ -43,7 +48,10 @@ final class ClusterObserver {
                 downSince.remove(node);
             } else {
                 var time = now.minus(downSince.computeIfAbsent(node, any -> now));
-                down.put(node, new Reconciler.Absence(time, host.isPresent() && members.contains(host.get())));
+                down.put(
+                        node,
+                        new Reconciler.Absence(
+                                time, host.filter(withoutLiveNode::contains).isPresent()));
             }
         }
         return new Reconciler(following, settings, state, down, !withoutNode.isEmpty());

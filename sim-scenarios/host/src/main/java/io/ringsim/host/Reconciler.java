@@ -101,11 +101,7 @@ record Reconciler(
         if (configured instanceof Replace) {
             return new Operate(configured);
         } else if (state.ring().isMember(self())) {
-            // While its name is taken, a node has no access to the metadata log, and cannot begin a removal.
-            return canReplace(self())
-                    ? new Operate(new Replace(self(), self(), location))
-                    : new Wait(
-                            "a dead node of this name is in another rack; start this member there, or with a new name");
+            return reclaimName();
         } else if (view.replacing().containsKey(self())) {
             return new Operate(new Replace(self(), view.replacing().get(self()), location));
         }
@@ -124,6 +120,23 @@ record Reconciler(
         return state.down().isEmpty()
                 ? new Operate(configured)
                 : new Wait(state.down() + " are down; it continues by itself when they are back, or can be replaced");
+    }
+
+    /** Replaces the former node of this name. If the new location rules that out, removes it, and a bootstrap follows. */
+    private FollowStep reclaimName() {
+        if (state.record().metadata().committed().isEmpty()) {
+            return new Wait(
+                    "the ring still marks another node of this name up; stop that member, or set another ringsim.host.name");
+        } else if (has(self(), Status.REMOVING)
+                || state.knowledge().view().replacing().containsValue(self())) {
+            return new Wait("the former node of this name is being removed or replaced");
+        } else if (needsDiskOf(self())) {
+            return new Wait(
+                    state.down() + " are down, and may have the only copy of writes to the former node of this name");
+        } else if (canReplace(self())) {
+            return new Operate(new Replace(self(), self(), settings.location()));
+        }
+        return isAnotherChanging() ? new Wait(othersChanging() + " change the ring first") : remove(self());
     }
 
     private boolean canReplace(NodeId dead) {
@@ -377,7 +390,8 @@ record Reconciler(
     /** Returns whether the disk of a dead node is gone for good. */
     private boolean isLost(NodeId dead) {
         boolean hasLeftCluster = !absence(dead).isInCluster() && (ending(dead).isPresent() || isOverdue(dead));
-        return following.isEphemeral() && (hasHandedOver(dead) || hasLeftCluster);
+        boolean hasReturnedEmpty = isFormerSelf(dead) || has(dead, Status.HIBERNATE);
+        return hasReturnedEmpty || (following.isEphemeral() && (hasHandedOver(dead) || hasLeftCluster));
     }
 
     /** Returns whether a range of the node may have writes that are only on dead nodes, of which one may still return. */
@@ -418,7 +432,12 @@ record Reconciler(
 
     /** A node that replaces its own lost disk is no replica until it has finished. */
     private boolean isUp(NodeId node) {
-        return !down.containsKey(node) && !has(node, Status.HIBERNATE);
+        return !down.containsKey(node) && !has(node, Status.HIBERNATE) && !isFormerSelf(node);
+    }
+
+    /** Returns whether this node has the name of a member, but not its disk. */
+    private boolean isFormerSelf(NodeId node) {
+        return node.equals(self()) && !state.record().isMember();
     }
 
     private boolean isOtherAndUp(NodeId node) {

@@ -1,5 +1,6 @@
 package io.ringsim.host;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,10 +10,16 @@ import io.ringsim.runtime.Simulation;
 import io.ringsim.runtime.TestTier;
 import io.ringsim.runtime.junit.Seeds;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,13 +30,20 @@ import org.junit.jupiter.params.provider.MethodSource;
  * stops, crashes and partitions of members with skewed clocks. Odd seeds have no volumes. At most one disk is lost other than by
  * a graceful stop. No acknowledged write may be lost, and the ring must converge to the live members.
  *
+ * <p>The members have the recommended settings. A seed also draws their names, addresses, racks and keyspaces. The resolver may
+ * down all members when faults overlap; each then restarts with its directory, as a container does.
+ *
  * <p>{@code -Dringsim.seed=17} runs one seed, {@code -Dringsim.seeds=1..100} a range, and the nightly tier 100 seeds.
  */
 @Tag("agent")
 @Tag("full")
 class OrchestratorSweepTest {
-    private static final String SETTINGS =
-            "ringsim.host { remove-after = 90s, replace-delay = 5s, successor-timeout = 40s }\n";
+    private static final String ZONES = """
+            ringsim.host.keyspaces.shop.replication = null
+            ringsim.host.keyspaces.shop.replication { class = NetworkTopologyStrategy, dc1 = 3 }
+            """;
+    private static final String ARCHIVE =
+            "ringsim.host.keyspaces.archive { replication { class = SimpleStrategy, replication_factor = 3 }, tables = [invoices] }\n";
 
     static LongStream seeds() {
         return LongStream.of(Seeds.upTo(TestTier.choose(2, 100)));
@@ -38,14 +52,14 @@ class OrchestratorSweepTest {
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void gracefulStopsLoseNothingAndTheRingConverges(long seed) {
-        run(seed, SETTINGS);
+        run(seed, "");
     }
 
     @Test
     void aPlantedEarlyExitFailsTheSweep() {
         var earlyExit = "akka.coordinated-shutdown.phases.before-cluster-shutdown.timeout = 600ms";
 
-        assertThatThrownBy(() -> run(1, SETTINGS + earlyExit))
+        assertThatThrownBy(() -> run(1, earlyExit))
                 .rootCause()
                 .hasMessageMatching("(?s).*(the ring converges|acknowledged writes that are lost).*");
     }
@@ -54,7 +68,7 @@ class OrchestratorSweepTest {
         var timeline = new ArrayList<String>();
         try (var simulation = Simulation.seeded(seed)) {
             new Scenario(simulation, seed % 2 == 0, settings, timeline).run();
-            assertThat(simulation.failures()).isEmpty();
+            Orchestrator.assertNoActorFailed(simulation);
         } catch (AssertionError | RuntimeException failure) {
             throw new AssertionError("seed " + seed + ", " + timeline + ": " + failure.getMessage(), failure);
         }
@@ -74,6 +88,15 @@ class OrchestratorSweepTest {
         /** The members that have a fault or are stopping. A stop during a fault would be a lost disk. */
         private final List<Pod> busy = new ArrayList<>();
 
+        private final List<String> racks;
+        private final boolean hasPodNames;
+        private final Map<Pod, String> names = new HashMap<>();
+
+        /** The names and addresses of the members that have ended for good. */
+        private final Deque<String> freeNames = new ArrayDeque<>();
+
+        private final Deque<String> freeAddresses = new ArrayDeque<>();
+        private int podNumber;
         private int size;
         private boolean isPartitioned;
 
@@ -83,8 +106,20 @@ class OrchestratorSweepTest {
             this.hasVolumes = hasVolumes;
             this.timeline = timeline;
             this.size = random.pick(List.of(3, 3, 4, 5));
-            this.ring = new Orchestrator(simulation, size, hasVolumes ? "persistent" : "ephemeral", settings);
-            note(size + (hasVolumes ? " members with volumes" : " members without volumes"));
+            this.racks = List.of("a", "b", "c").subList(0, random.pick(List.of(1, 2, 3, 3)));
+            // The guide asks for names with volumes. The default name is the first address.
+            this.hasPodNames = hasVolumes || random.withProbability(0.7);
+            var keyspaces = (random.withProbability(0.7) ? ZONES : "") + (random.nextBoolean() ? ARCHIVE : "");
+            var founders = Stream.generate(this::newName).limit(size).toList();
+            var members = IntStream.range(0, size)
+                    .mapToObj(i -> founders.get(i) + "rack = " + racks.get(i % racks.size()))
+                    .toList();
+            this.ring = new Orchestrator(
+                    simulation, members, hasVolumes ? "persistent" : "ephemeral", keyspaces + settings);
+            for (int i = 0; i < size; i++) {
+                names.put(ring.pods.get(i), founders.get(i));
+            }
+            note(members + (hasVolumes ? " with volumes" : " without volumes"));
             ring.pods.forEach(pod -> simulation.setClock(pod.system(), skew()));
         }
 
@@ -99,16 +134,17 @@ class OrchestratorSweepTest {
                     ring.run(1);
                 }
             }
-            ring.await("the ring converges and all actions end", 900, () -> {
+            ring.await("the ring converges and all actions end", 1300, () -> {
                 runDueActions();
-                return pending.isEmpty();
+                return pending.isEmpty() && ring.hasConverged();
             });
-            ring.awaitConvergence(400);
             ring.assertNoWriteIsLost();
         }
 
         private void act() {
-            var free = ring.pods.stream().filter(pod -> !busy.contains(pod)).toList();
+            var free = ring.pods.stream()
+                    .filter(pod -> !busy.contains(pod) && !pod.wasDowned)
+                    .toList();
             int choice = free.isEmpty() ? 0 : random.nextInt(10);
             if (choice == 0) {
                 size++;
@@ -122,13 +158,32 @@ class OrchestratorSweepTest {
             }
         }
 
+        private String newName() {
+            return hasPodNames ? "name = pod" + podNumber++ + ", " : "";
+        }
+
+        private String address() {
+            return freeAddresses.isEmpty() || random.nextBoolean() ? ring.newAddress() : freeAddresses.pop();
+        }
+
         private void add() {
-            note("start " + ring.add(skew()).host);
+            var name = freeNames.isEmpty() || random.withProbability(0.25) ? newName() : freeNames.pop();
+            var identity = name + "rack = " + random.pick(racks);
+            var pod = new Pod(address(), skew(), identity);
+            pod.failsToStart = random.withProbability(0.25);
+            note("start " + pod.host + " (" + identity + ")" + (pod.failsToStart ? " on a full disk" : ""));
+            names.put(ring.add(pod), name);
+        }
+
+        private void release(Pod pod) {
+            freeNames.push(requireNonNull(names.get(pod)));
+            freeAddresses.push(pod.host);
         }
 
         private void destroy(Pod pod) {
             note("destroy " + pod.host);
             ring.destroy(pod);
+            release(pod);
             after(random.nextInt(40), this::add);
         }
 
@@ -141,17 +196,31 @@ class OrchestratorSweepTest {
                 when(() -> !ring.isRunning(pod), () -> restartSoon(pod));
                 return;
             }
-            note("retire " + pod.host);
-            ring.retire(pod);
             if (scalesDown) {
                 size--;
-                when(() -> !ring.isRunning(pod), () -> {});
+                retire(pod, () -> {});
             } else if (random.nextBoolean()) {
-                when(() -> !ring.isRunning(pod), this::add);
+                retire(pod, this::add);
             } else {
                 after(random.nextInt(20), this::add);
-                when(() -> !ring.isRunning(pod), () -> {});
+                retire(pod, () -> {});
             }
+        }
+
+        /** A member that is downed could not hand over, so it restarts, and is retired again. */
+        private void retire(Pod pod, Runnable afterwards) {
+            note("retire " + pod.host);
+            ring.retire(pod);
+            when(() -> !ring.isRunning(pod), () -> {
+                if (pod.wasDowned) {
+                    busy.add(pod);
+                    restartSoon(pod);
+                    when(() -> !busy.contains(pod), () -> retire(pod, afterwards));
+                } else {
+                    release(pod);
+                    afterwards.run();
+                }
+            });
         }
 
         private void crash(Pod pod) {
@@ -167,13 +236,17 @@ class OrchestratorSweepTest {
             busy.add(pod);
             isPartitioned = true;
             var others = new ArrayList<String>();
-            for (int i = 1; i < 20; i++) {
+            for (int i = 1; i < 60; i++) {
                 others.add("10.0.0." + i);
             }
             others.remove(pod.host);
             simulation.network().partition(List.of(pod.host), others);
-            after(1 + random.nextInt(30), () -> {
+            int seconds = 1 + random.nextInt(40);
+            after(seconds, () -> {
                 note("heal");
+                assertThat(seconds > 15 && ring.isReady(pod))
+                        .as("an isolated member is ready")
+                        .isFalse();
                 simulation.network().heal();
                 isPartitioned = false;
                 after(25, () -> restartSoon(pod));
@@ -183,8 +256,13 @@ class OrchestratorSweepTest {
         private void restartSoon(Pod pod) {
             after(random.nextInt(20), () -> {
                 if (!ring.isRunning(pod)) {
-                    note("start " + pod.host + " again");
-                    ring.restart(pod);
+                    var previous = pod.host;
+                    if (hasVolumes && random.nextBoolean()) {
+                        pod.host = address();
+                        freeAddresses.push(previous);
+                    }
+                    note("start " + previous + (pod.wasDowned ? ", which was downed," : "") + " again at " + pod.host);
+                    ring.start(pod);
                 }
                 when(() -> ring.isReady(pod) || !ring.isRunning(pod), () -> onRestarted(pod));
             });
@@ -212,6 +290,13 @@ class OrchestratorSweepTest {
         }
 
         private void runDueActions() {
+            for (var pod : ring.pods) {
+                if (pod.wasDowned && !ring.isRunning(pod) && !busy.contains(pod)) {
+                    busy.add(pod);
+                    restartSoon(pod);
+                }
+            }
+
             for (var each : List.copyOf(pending)) {
                 if (each.isDue().getAsBoolean()) {
                     pending.remove(each);

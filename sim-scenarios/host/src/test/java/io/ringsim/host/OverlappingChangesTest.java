@@ -1,8 +1,8 @@
 package io.ringsim.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import akka.cluster.Cluster;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -26,13 +26,14 @@ class OverlappingChangesTest {
     private final ListAppender<ILoggingEvent> log = new ListAppender<>();
 
     private Orchestrator ring(int size, String volumes, String more) {
-        return new Orchestrator(simulation, size, volumes, "ringsim.host.remove-after = 1h\n" + more);
+        return new Orchestrator(
+                simulation, size, volumes, "ringsim.host { remove-after = 1h, ring-delay = 10s }\n" + more);
     }
 
     @AfterEach
     void close() {
         logger.detachAppender(log);
-        assertThat(simulation.failures()).isEmpty();
+        Orchestrator.assertNoActorFailed(simulation);
         simulation.close();
     }
 
@@ -42,7 +43,7 @@ class OverlappingChangesTest {
         var third = ring.pods.get(0);
         simulation.kill(third.system());
         ring.run(30);
-        ring.restart(third);
+        ring.start(third);
         ring.await("the third member is ready", 120, () -> ring.isReady(third));
 
         ring.awaitExit(90, ring.retire(ring.pods.get(2)), ring.retire(ring.pods.get(1)));
@@ -89,7 +90,7 @@ class OverlappingChangesTest {
     void aMemberThatIsKilledWhileItLeavesBlocksNoJoin() {
         var ring = ring(4, "ephemeral", "ringsim.host.stream-throughput-outbound = 4KiB/s");
         for (int i = 0; i < 10; i++) {
-            simulation.await(Members.orders(ring.web).put("ballast " + i, Members.noise(i)), Duration.ofMinutes(1));
+            simulation.await(Members.orders(ring.web()).put("ballast " + i, Members.noise(i)), Duration.ofMinutes(1));
         }
 
         var leaving = ring.retire(ring.pods.get(0));
@@ -151,7 +152,7 @@ class OverlappingChangesTest {
         ring.run(30);
         var stopped = evicted.stream().filter(pod -> !ring.isRunning(pod)).toList();
         assertThat(stopped).hasSize(1);
-        ring.restart(stopped.get(0));
+        ring.start(stopped.get(0));
 
         ring.await("the second member exits", 60, () -> !evicted.stream().allMatch(ring::isRunning));
         ring.assertNoWriteIsLost();
@@ -194,7 +195,9 @@ class OverlappingChangesTest {
                         && line.contains("the only live copy of data in keyspace single"));
     }
 
-    private Orchestrator ringWithASuccessorInAnotherRack(String name) {
+    @ParameterizedTest
+    @ValueSource(strings = {"new", "old"})
+    void aSuccessorInAnotherRackJoinsAfterTheDeadNodeIsRemoved(String name) {
         var ring = new Orchestrator(
                 simulation, List.of("rack = a", "rack = b", "rack = a", "rack = c, name = old"), "ephemeral", """
                 ringsim.host.remove-after = 1h
@@ -206,23 +209,76 @@ class OverlappingChangesTest {
         ring.run(30);
 
         ring.add(Duration.ZERO, "rack = b, name = " + name);
-        return ring;
-    }
-
-    @Test
-    void aSuccessorInAnotherRackMayNotTakeTheNameOfTheDeadNode() {
-        var ring = ringWithASuccessorInAnotherRack("old");
-
-        assertThatThrownBy(() -> ring.awaitConvergence(60))
-                .hasMessageContaining("down [old-1]")
-                .hasMessageContaining("start this member there, or with a new name");
-    }
-
-    @Test
-    void aSuccessorInAnotherRackJoinsAfterTheDeadNodeIsRemoved() {
-        var ring = ringWithASuccessorInAnotherRack("new");
 
         ring.awaitConvergence(180);
         ring.assertNoWriteIsLost();
+    }
+
+    @Test
+    void aNameReturnsAtAnotherAddressAfterItsDecommission() {
+        var ring = new Orchestrator(simulation, List.of("", "", "", "name = pod"), "ephemeral", "");
+
+        ring.awaitExit(60, ring.retire(ring.pods.get(3)));
+        ring.add(Duration.ZERO, "name = pod");
+
+        ring.awaitConvergence(60);
+        ring.assertNoWriteIsLost();
+    }
+
+    /** The other rack is from seed 47 of the sweep. */
+    @Test
+    void aNameThatIsInUseIsTakenOnlyAfterItsMemberHasEnded() {
+        var ring = new Orchestrator(simulation, List.of("", "", "name = pod"), "persistent", "");
+
+        var twin = ring.add(Duration.ZERO, "name = pod, rack = other");
+        ring.run(30);
+        assertThat(Ring.get(twin.system()).notReadyReason().orElseThrow()).contains("another node of this name");
+        ring.destroy(ring.pods.get(2));
+
+        ring.awaitConvergence(90);
+        ring.assertNoWriteIsLost();
+    }
+
+    @Test
+    void aMemberAtTheAddressOfADeadNodeReplacesItAfterASupervisedRestart() {
+        var ring = ring(3, "ephemeral", "ringsim.host.replace-delay = 5s");
+        var dead = ring.pods.get(2);
+        var successor = new Orchestrator.Pod(dead.host, Duration.ZERO, "name = pod");
+        successor.failsToStart = true;
+
+        ring.destroy(dead);
+        ring.add(successor);
+
+        ring.awaitConvergence(90);
+        ring.assertNoWriteIsLost();
+    }
+
+    @Test
+    void theMajorityStaysReadyAndKeepsItsWritesWhenTheResolverDownsAllMembers() {
+        var ring = ring(5, "persistent", "");
+
+        simulation.kill(ring.pods.get(4).system());
+        ring.run(8);
+        simulation.kill(ring.pods.get(3).system());
+        ring.run(15);
+        assertThat(ring.pods.subList(0, 3)).allMatch(ring::isReady);
+        ring.awaitExit(60, ring.pods.toArray(Orchestrator.Pod[]::new));
+        for (var pod : ring.pods) {
+            pod.host = ring.newAddress();
+            ring.start(pod);
+        }
+
+        ring.awaitConvergence(60);
+        ring.assertNoWriteIsLost();
+    }
+
+    @Test
+    void noMemberWaitsForASuccessorInAPreparedFullShutdown() {
+        var ring = ring(3, "persistent", "");
+
+        Cluster.get(ring.web()).prepareForFullClusterShutdown();
+        ring.run(10);
+
+        List.copyOf(ring.pods).forEach(pod -> ring.awaitExit(20, ring.retire(pod)));
     }
 }

@@ -38,7 +38,7 @@ class RollingUpdateTest {
         ringsim.host { request-timeout = 2m, read-request-timeout = 20s, write-request-timeout = 20s }
         """;
 
-    /** A member that stores data. Its arguments are the seed and the data directory. */
+    /** A member that stores data. Its arguments are the seed, the data directory and the name. */
     static final class Store {
         private Store() {}
 
@@ -49,7 +49,9 @@ class RollingUpdateTest {
                     "akka.cluster.roles",
                     List.of("store"),
                     "ringsim.host.data-directory",
-                    arguments[1]);
+                    arguments[1],
+                    "ringsim.host.name",
+                    arguments[2]);
             var config = ConfigFactory.parseMap(own).withFallback(ConfigFactory.parseString(SETTINGS));
             Ring.get(ActorSystem.create(Behaviors.empty(), "shop", config)).init();
         }
@@ -65,7 +67,7 @@ class RollingUpdateTest {
         web.shutdownTestKit();
     }
 
-    private void startStore(Path directory) throws IOException {
+    private void startStore(Path directory, String name) throws IOException {
         var own = directory.resolve("store-" + processes.size());
         processes.add(new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -75,7 +77,8 @@ class RollingUpdateTest {
                         System.getProperty("java.class.path"),
                         Store.class.getName(),
                         web.system().address().toString(),
-                        own.toString())
+                        own.toString(),
+                        name)
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve(own.getFileName() + ".log").toFile())
                 .start());
@@ -105,12 +108,12 @@ class RollingUpdateTest {
                         },
                         system);
         for (int i = 0; i < 3; i++) {
-            startStore(directory);
+            startStore(directory, "pod" + i);
         }
         joined.acquire(3);
 
         write("before the rolling step");
-        startStore(directory);
+        startStore(directory, "pod3");
         joined.acquire();
         processes.get(0).destroy();
         processes.get(0).waitFor();
@@ -122,8 +125,8 @@ class RollingUpdateTest {
         CompletableFuture.anyOf(processes.get(1).onExit(), processes.get(2).onExit())
                 .join();
         write("during the eviction");
-        startStore(directory);
-        startStore(directory);
+        startStore(directory, "pod0"); // the decommissioned name returns at another port
+        startStore(directory, "pod4");
         processes.get(1).waitFor();
         processes.get(2).waitFor();
         joined.acquire(2);

@@ -154,14 +154,23 @@ public final class HostNetwork implements Network, AutoCloseable {
             return;
         }
         var host = hosts.hostOf(to).orElse(null);
-        if (localAddress.equals(host)) {
+        boolean isDown = hosts.isDown(to);
+        boolean isLocal = localAddress.equals(host);
+        if (isLocal && !isDown) {
             direct.send(from, to, channel, message);
             return;
         }
         boolean isReliable = channel.guarantee() == Channel.Guarantee.RELIABLE;
         var kind = Kinds.nameOf(message.getClass());
         service.tell(new MessagingService.Dispatch(
-                from, to, channel.name(), isReliable, kind, Bytes.wrap(codec.write(message)), host));
+                from,
+                to,
+                channel.name(),
+                isReliable,
+                kind,
+                Bytes.wrap(codec.write(message)),
+                isLocal ? null : host,
+                isDown));
     }
 
     /**

@@ -14,4 +14,12 @@ public interface Hosts {
      * Returns the address of the ActorSystem that runs the node, including host and port, or empty if it is unknown.
      */
     Optional<Address> hostOf(NodeId node);
+
+    /**
+     * Returns whether the node is marked down. {@link #hostOf} is then only its last known host: a node of that name may have
+     * started elsewhere, and needs replies before it can announce itself.
+     */
+    default boolean isDown(NodeId node) {
+        return false;
+    }
 }

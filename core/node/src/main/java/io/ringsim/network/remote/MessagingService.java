@@ -49,6 +49,7 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
      * A message from a local node to a remote node.
      *
      * @param host the receiver's host, or null if unknown
+     * @param mayHaveMoved whether the receiver is marked down on that host
      */
     record Dispatch(
             NodeId from,
@@ -57,7 +58,9 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
             boolean isReliable,
             String kind,
             Bytes body,
-            @Nullable Address host) implements Command {}
+            @Nullable Address host,
+            boolean mayHaveMoved)
+            implements Command {}
 
     private record RemoteTerminated(long line) implements Command {}
 
@@ -85,7 +88,7 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
     private final Map<Long, HostConnection> byNumber = new LinkedHashMap<>();
     /**
      * The host connection on which each remote node last sent a message. Used to reply to a node that has not announced
-     * itself yet, and whose host is therefore unknown.
+     * itself yet, and whose host is therefore unknown or out of date.
      */
     private final SortedMap<NodeId, HostConnection> lastSeenOn = new TreeMap<>();
 
@@ -174,7 +177,7 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
             connections.reject(message, reason);
             return this;
         }
-        var line = message.host() == null ? lastSeenOn.get(message.to()) : connectionTo(message.host());
+        var line = routeOf(message);
         if (line == null) {
             connections.reject(message, "no host is known to run " + message.to());
             return this;
@@ -208,6 +211,15 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
             end(line, line.waitingBytes() + " bytes are queued for " + line + ", which is not keeping up");
         }
         return this;
+    }
+
+    /** A node that is up keeps its messages, even if a second process uses its name. */
+    private @Nullable HostConnection routeOf(Dispatch message) {
+        var lastSeen = lastSeenOn.get(message.to());
+        if (message.host() == null || (message.mayHaveMoved() && lastSeen != null)) {
+            return lastSeen;
+        }
+        return connectionTo(message.host());
     }
 
     private Behavior<Command> onEnvelope(Frame.Envelope envelope) {
