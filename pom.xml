@@ -94,8 +94,8 @@
     <junit.version>5.14.4</junit.version>
     <logback.version>1.6.6</logback.version>
     <lz4.version>1.14.1</lz4.version>
-    <!-- The version that the Java driver uses. -->
-    <netty.version>4.1.130.Final</netty.version>
+    <!-- The newest 4.1. The BOM also applies it to the Java driver. -->
+    <netty.version>4.1.142.Final</netty.version>
     <nullaway.version>0.14.3</nullaway.version>
     <nativeprotocol.version>1.5.3</nativeprotocol.version>
     <palantir.version>2.103.0</palantir.version>
@@ -395,8 +395,10 @@
       </dependency>
       <dependency>
         <groupId>io.netty</groupId>
-        <artifactId>netty-codec-http</artifactId>
+        <artifactId>netty-bom</artifactId>
         <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>org.rocksdb</groupId>
