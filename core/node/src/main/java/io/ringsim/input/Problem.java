@@ -87,7 +87,7 @@ public record Problem(
     }
 
     /** Replaces control characters, so that an untrusted file cannot send escape sequences to the terminal. */
-    private static String clean(String raw) {
+    public static String clean(String raw) {
         var clean = new StringBuilder(raw.length());
         raw.chars().forEach(c -> clean.append(c == '\t' ? ' ' : Character.isISOControl(c) ? '\u00B7' : (char) c));
         return clean.toString();

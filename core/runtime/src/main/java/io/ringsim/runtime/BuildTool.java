@@ -1,5 +1,7 @@
 package io.ringsim.runtime;
 
+import static io.ringsim.runtime.ShellWord.quoted;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -126,9 +128,5 @@ public final class BuildTool {
 
     private static boolean contains(Path directory, String name) {
         return Files.exists(directory.resolve(name));
-    }
-
-    private static String quoted(String word) {
-        return word.matches("[\\w.#/-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 }

@@ -11,6 +11,7 @@ import io.ringsim.input.Source;
 import io.ringsim.input.Suggestion;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -144,7 +145,7 @@ public final class Console {
                 }
                 case "SHOW" -> Optional.of(show(words));
                 case "CLEAR", "CLS" -> {
-                    out.print("\033[H\033[2J");
+                    out.writeBytes("\033[H\033[2J".getBytes(StandardCharsets.UTF_8));
                     out.flush();
                     yield Optional.of("");
                 }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.ringsim.input.Source;
 import io.ringsim.runtime.RealWorld;
+import io.ringsim.runtime.ShellWord;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -60,7 +61,8 @@ final class AdminToken {
             var permissions = Files.getPosixFilePermissions(path);
             if (permissions.contains(PosixFilePermission.OTHERS_READ)
                     || permissions.contains(PosixFilePermission.GROUP_READ)) {
-                throw new IOException(path + ": the token file is readable by other users; run chmod 600 " + path);
+                throw new IOException(path + ": the token file is readable by other users; run chmod 600 "
+                        + ShellWord.quoted(path.toString()));
             }
         }
         return Optional.of(new AdminToken(token.getBytes(StandardCharsets.UTF_8)));

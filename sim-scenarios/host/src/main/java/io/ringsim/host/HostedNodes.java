@@ -9,6 +9,7 @@ import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.Request;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
+import io.ringsim.runtime.ShellWord;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.NodeRecord.Stage;
 import java.util.ArrayList;
@@ -186,7 +187,9 @@ final class HostedNodes {
             problem(
                     node,
                     Optional.of("its join was cancelled; "
-                            + (isEmbedded ? "call RingHost.bootstrap" : "run ringsim admin resume --node " + node)
+                            + (isEmbedded
+                                    ? "call RingHost.bootstrap"
+                                    : "run ringsim admin resume --node " + ShellWord.quoted(node.value()))
                             + ", or restart the host"));
         } else if (isNew && !added.contains(node)) {
             newNodes.add(node);

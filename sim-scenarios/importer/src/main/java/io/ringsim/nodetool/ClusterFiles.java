@@ -9,6 +9,7 @@ import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.TokenRing;
+import io.ringsim.runtime.ShellWord;
 import io.ringsim.storage.sized.InitialFiles;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -154,7 +155,7 @@ public final class ClusterFiles {
                     source.name(),
                     "is " + type + ", which --with does not read",
                     type == InputFileType.NETSTATS
-                            ? "use ringsim progress " + source.name()
+                            ? "use ringsim progress " + ShellWord.quoted(source.name())
                             : "provide a cassandra.yaml, or the output of DESCRIBE KEYSPACE, df, ls -l, or nodetool tablestats, listsnapshots, status or version");
         }
     }

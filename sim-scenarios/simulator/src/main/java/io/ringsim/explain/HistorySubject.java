@@ -12,6 +12,7 @@ import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.ring.movement.Transfer;
+import io.ringsim.runtime.ShellWord;
 import io.ringsim.trace.RunKeys;
 import io.ringsim.verdict.DataLocation;
 import java.util.List;
@@ -46,7 +47,7 @@ record HistorySubject(TableId table, Optional<Key> key, TokenRange range) {
                     "--key",
                     "no data check of this run names a key" + (tableText.isEmpty() ? "" : " of " + tableText)
                             + ", so there is nothing to explain",
-                    "use for example --key " + example(ring, tables));
+                    "use for example --key " + ShellWord.quoted(example(ring, tables)));
         }
         String text = offender.map(DataLocation::subject).orElse(keyText);
         var candidates =
@@ -105,7 +106,7 @@ record HistorySubject(TableId table, Optional<Key> key, TokenRange range) {
                 .flatMap(table -> ring.keys(table).stream())
                 .findFirst()
                 .map(DataLocation::name)
-                .orElseGet(() -> "'" + ring.design().ring().ranges().get(0) + "'");
+                .orElseGet(() -> ring.design().ring().ranges().get(0).toString());
     }
 
     private static HistorySubject ofKey(RingInspector ring, List<TableId> tables, String text) {
@@ -132,7 +133,7 @@ record HistorySubject(TableId table, Optional<Key> key, TokenRange range) {
             throw BadInputException.in(
                     "--key",
                     "'" + text + "' is neither a token nor a range, and the tables of this run model only sizes",
-                    "use for example --key " + example(ring, tables));
+                    "use for example --key " + ShellWord.quoted(example(ring, tables)));
         }
         return new HistorySubject(only(tables), Optional.empty(), range);
     }
@@ -144,7 +145,9 @@ record HistorySubject(TableId table, Optional<Key> key, TokenRange range) {
     private static TableId only(List<TableId> tables) {
         if (tables.size() > 1) {
             throw BadInputException.in(
-                    "--table", "several tables match: " + tables, "use for example --table " + tables.get(0));
+                    "--table",
+                    "several tables match: " + tables,
+                    "use for example --table " + ShellWord.quoted(tables.get(0).toString()));
         }
         return tables.get(0);
     }

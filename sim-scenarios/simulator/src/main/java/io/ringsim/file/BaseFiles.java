@@ -10,11 +10,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Resolves {@code extends:}. Every value keeps its position in the file that it comes from. */
 final class BaseFiles {
     static final String KEY = "extends";
+
+    private static final Pattern VERSION = Pattern.compile("(?m)(^ *|[{,] *)[\"']?ringsim[\"']? *: *[\"']?\\d+\\b");
 
     private final Problems problems;
     private final List<Path> chain = new ArrayList<>();
@@ -94,11 +97,25 @@ final class BaseFiles {
                     "base " + shown + ": " + problem.what(),
                     "give the path of a YAML file, relative to this file");
         }
+        if (!isScenario(source)) {
+            throw BadInputException.at(
+                    child.placeOfValue(KEY),
+                    "base " + shown + " is not a scenario",
+                    "name a scenario file; if it is one, add ringsim: 1 to it to see its errors");
+        }
         var document = Yaml.read(source, problems);
         document.ifPresent(root -> Keys.of(root, "a base file", problems));
         problems.throwIfAny();
         var folder = file.resolve("..").normalize();
         return (Yaml.Mapping) resolve(withAbsoluteImports((Yaml.Mapping) document.orElseThrow(), folder), folder);
+    }
+
+    /** Returns whether a file declares the format or has only its keys. Errors must not quote any other file, which may be private. */
+    private static boolean isScenario(Source source) {
+        return VERSION.matcher(source.text()).find()
+                || (Yaml.read(source, new Problems()).orElse(null) instanceof Yaml.Mapping root
+                        && ScenarioSchema.topLevelKeys()
+                                .containsAll(root.entries().keySet()));
     }
 
     private Yaml withAbsoluteImports(Yaml.Mapping base, Path folder) {

@@ -2,7 +2,6 @@ package io.ringsim.file;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigFactory;
 import io.ringsim.input.BadInputException;
 import io.ringsim.input.MalformedTextException;
 import io.ringsim.input.Problems;
@@ -123,7 +122,7 @@ final class HostingReader {
 
     private static String config(String hocon) {
         try {
-            var config = ConfigFactory.parseString(hocon);
+            var config = HostConfigs.parse(hocon);
             var decided = config.hasPath("ringsim.host")
                     ? config.getObject("ringsim.host").keySet().stream()
                             .filter(key -> !HOST_KEYS.contains(key))
@@ -140,7 +139,10 @@ final class HostingReader {
                     config,
                     HostConfigs.of("10.0.0.1", List.of("10.0.0.1"), hocon).akka());
             return hocon;
-        } catch (ConfigException | BadInputException invalid) {
+        } catch (BadInputException rejected) {
+            var problem = rejected.problems().get(0);
+            throw new MalformedTextException("invalid HOCON: " + problem.what(), problem.remedy());
+        } catch (ConfigException invalid) {
             throw new MalformedTextException(
                     "invalid HOCON: "
                             + String.valueOf(invalid.getMessage())

@@ -95,6 +95,21 @@ public final class ScenarioSchema {
         }
     }
 
+    /** Returns the top-level keys of a scenario. */
+    static List<String> topLevelKeys() {
+        try (InputStream template = open(NAME)) {
+            var keys = new ArrayList<String>();
+            new ObjectMapper()
+                    .readTree(template)
+                    .path("properties")
+                    .fieldNames()
+                    .forEachRemaining(keys::add);
+            return keys;
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+
     /** Returns a sentence such as {@code Default: 3; 0 in profiles 4.0, 4.1.} */
     private static String defaults(Setting<?> setting) {
         var profiles = new LinkedHashMap<String, List<String>>();

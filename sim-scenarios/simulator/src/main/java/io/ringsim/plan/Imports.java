@@ -16,6 +16,7 @@ import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
+import io.ringsim.runtime.ShellWord;
 import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.Limits;
 import io.ringsim.scenario.Model;
@@ -118,7 +119,7 @@ public final class Imports {
                     && loaded.keyspaces().stream()
                             .noneMatch(keyspace -> keyspace.name().equals(name))) {
                 warnings.add("allocate_tokens_for_keyspace has no effect, because keyspace " + name
-                        + " is unknown. Add --keyspace " + name + ".");
+                        + " is unknown. Add --keyspace " + ShellWord.quoted(name) + ".");
             }
         });
         loaded.config().ifPresent(config -> warnings.addAll(withoutEffect(config, loaded.profile())));

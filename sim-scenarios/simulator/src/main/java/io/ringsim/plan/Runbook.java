@@ -1,9 +1,13 @@
 package io.ringsim.plan;
 
+import static io.ringsim.runtime.ShellWord.quoted;
+
 import io.ringsim.balance.Topology;
+import io.ringsim.cql.type.CqlName;
 import io.ringsim.data.Amounts;
 import io.ringsim.history.Limit;
 import io.ringsim.host.Profile;
+import io.ringsim.input.Problem;
 import io.ringsim.nodetool.ImportedCluster;
 import io.ringsim.nodetool.ImportedNode;
 import io.ringsim.operation.Alter;
@@ -18,20 +22,24 @@ import io.ringsim.operation.Repair;
 import io.ringsim.operation.Replace;
 import io.ringsim.operation.Request;
 import io.ringsim.operation.UnsafeRecover;
+import io.ringsim.report.Markup;
 import io.ringsim.ring.CassandraTokenAllocator;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
+import io.ringsim.runtime.ShellWord;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The instructions that carry out a change on a Cassandra cluster of the profile's version. */
 public final class Runbook {
@@ -41,7 +49,13 @@ public final class Runbook {
     private static final long MIB = 1 << 20;
 
     /** The commands to run on some nodes, one node at a time, and the sign that they have finished. */
-    public record Instruction(List<NodeId> nodes, List<String> commands, String waitFor) {}
+    public record Instruction(List<NodeId> nodes, List<String> commands, String waitFor) {
+        /** Keeps each text on one line, because a line break in a name would end a comment. */
+        public Instruction {
+            commands = commands.stream().map(Problem::clean).toList();
+            waitFor = Problem.clean(waitFor);
+        }
+    }
 
     private final Forecast forecast;
     private final LoadedRing ring;
@@ -96,9 +110,9 @@ public final class Runbook {
                         after.nodesIn(datacenter).get(0),
                         "the loads in " + datacenter + " fit their ownership; only then send clients there",
                         List.of(
-                                "# add this node to every node's seeds, and "
+                                "# add this node to the seeds of every node, and "
                                         + (isV06 ? "enable AutoBootstrap" : "remove auto_bootstrap: false") + " in "
-                                        + datacenter,
+                                        + quoted(datacenter),
                                 status));
             }
         }
@@ -160,7 +174,8 @@ public final class Runbook {
                 instructions.add(new Instruction(
                         live,
                         List.of(
-                                "# saves the writes that reached only " + datacenter + "; needs all replicas up",
+                                "# saves the writes that reached only " + quoted(datacenter)
+                                        + "; needs all replicas up",
                                 fullRepair()),
                         RETURNS));
             }
@@ -313,14 +328,14 @@ public final class Runbook {
             return List.of(
                     "# storage-conf.xml: the node must not be one of its own seeds",
                     "<AutoBootstrap>" + streams + "</AutoBootstrap>",
-                    "<InitialToken>" + plan.tokens().get(0) + "</InitialToken>",
+                    initialTokenXml(plan.tokens().get(0)),
                     "# with an empty data directory",
                     "bin/cassandra");
         }
         lines.addAll(List.of(
                 "# cassandra-rackdc.properties",
-                "dc=" + location.datacenter(),
-                "rack=" + location.rack(),
+                "dc=" + propertyValue(location.datacenter()),
+                "rack=" + propertyValue(location.rack()),
                 "# cassandra.yaml: cluster_name, snitch and seeds as on the other nodes; this node is not a seed",
                 "num_tokens: " + plan.tokens().size()));
         if (streams
@@ -331,19 +346,50 @@ public final class Runbook {
         }
         if (request instanceof Replace replace) {
             lines.addAll(List.of(
-                    "# cassandra-env.sh",
-                    "JVM_OPTS=\"$JVM_OPTS -Dcassandra.replace_address_first_boot=" + replace.replaced() + "\""));
+                    "# cassandra-env.sh", jvmOption("-Dcassandra.replace_address_first_boot=" + replace.replaced())));
         } else {
             lines.add(tokens(plan));
         }
         if (!streams) {
             lines.add("auto_bootstrap: false");
         } else if (!isStrict()) {
-            lines.addAll(
-                    List.of("# cassandra-env.sh", "JVM_OPTS=\"$JVM_OPTS -Dcassandra.consistent.rangemovement=false\""));
+            lines.addAll(List.of("# cassandra-env.sh", jvmOption("-Dcassandra.consistent.rangemovement=false")));
         }
         lines.add("sudo systemctl start cassandra    # with an empty data directory");
         return lines;
+    }
+
+    private static String jvmOption(String option) {
+        return "JVM_OPTS=\"$JVM_OPTS " + (ShellWord.isPlain(option) ? option + '"' : '"' + quoted(option));
+    }
+
+    private static String initialTokenXml(Token token) {
+        var xml = new StringBuilder();
+        Markup.element("InitialToken").text(token).render(xml);
+        return xml.toString().strip();
+    }
+
+    /** Escapes a value of a properties file, so that the line is also harmless if it is pasted into a shell. */
+    private static String propertyValue(String text) {
+        var value = new StringBuilder();
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c < ' ' || c > '~') {
+                value.append("\\u").append(HexFormat.of().toHexDigits(c));
+            } else {
+                value.append(ShellWord.isPlain(String.valueOf(c)) ? "" : "\\").append(c);
+            }
+        }
+        return value.toString();
+    }
+
+    private static String yamlValue(String text) {
+        return text.matches("[\\w,-]+") ? text : stringLiteral(text);
+    }
+
+    /** Returns a string in single quotes, as CQL and YAML write it. */
+    private static String stringLiteral(String text) {
+        return "'" + text.replace("'", "''") + "'";
     }
 
     /** Tokens that were derived from nodetool status have the real ring's shape, but not its positions. */
@@ -354,7 +400,7 @@ public final class Runbook {
                         && !joining.tokens().isEmpty());
         if (ring.hasRealTokens() || (isGiven && !ring.view().joining().containsKey(plan.node()))) {
             return "initial_token: "
-                    + plan.tokens().stream().map(Token::toString).collect(Collectors.joining(","));
+                    + yamlValue(plan.tokens().stream().map(Token::toString).collect(Collectors.joining(",")));
         }
         var plugins = scenario.model().plugins();
         if (plugins.hasRandomTokens(profile) || !profile.isAtLeast(Profile.V3_11)) {
@@ -362,8 +408,8 @@ public final class Runbook {
         }
         return plugins.allocateForKeyspace().isPresent() || !profile.isAtLeast(Profile.V4_0)
                 ? "allocate_tokens_for_keyspace: "
-                        + plugins.allocateForKeyspace()
-                                .orElse(ring.keyspaces().get(0).name())
+                        + yamlValue(plugins.allocateForKeyspace()
+                                .orElse(ring.keyspaces().get(0).name()))
                 : "allocate_tokens_for_local_replication_factor: "
                         + plugins.allocateForReplicas().orElse(CassandraTokenAllocator.DEFAULT_REPLICATION_FACTOR);
     }
@@ -372,19 +418,20 @@ public final class Runbook {
         NodeId dead = plan.operation().node();
         if (isV06) {
             return nodetool + "removetoken "
-                    + plan.tokens().stream().map(Token::toString).collect(Collectors.joining());
+                    + quoted(plan.tokens().stream().map(Token::toString).collect(Collectors.joining()));
         }
         if (plan.operation().is(Assassinate.class)) {
             return profile.isAtLeast(Profile.V3_11)
-                    ? "nodetool assassinate " + dead
-                    : "# through JMX, call unsafeAssassinateEndpoint(" + dead
+                    ? "nodetool assassinate " + quoted(dead.value())
+                    : "# through JMX, call unsafeAssassinateEndpoint(" + quoted(dead.value())
                             + ") on org.apache.cassandra.net:type=Gossiper";
         }
         return "nodetool removenode "
                 + ring.reported(dead)
                         .map(ImportedNode::hostId)
                         .filter(id -> !id.isEmpty())
-                        .orElse("HOST_ID    # the Host ID of " + dead + " in nodetool status");
+                        .map(ShellWord::quoted)
+                        .orElse("HOST_ID    # the Host ID of " + quoted(dead.value()) + " in nodetool status");
     }
 
     private void alter(Plan plan, Alter alter) {
@@ -392,7 +439,8 @@ public final class Runbook {
             instructions.add(new Instruction(
                     plan.after().ring().nodes(),
                     List.of("# storage-conf.xml: change the replication of "
-                            + alter.keyspace().orElse("all keyspaces") + ", and restart Cassandra"),
+                            + alter.keyspace().map(ShellWord::quoted).orElse("all keyspaces")
+                            + ", and restart Cassandra"),
                     status + " shows the node as Up"));
             return;
         }
@@ -402,15 +450,15 @@ public final class Runbook {
                 if (ring.imported().isPresent() && keyspace.name().equals(ImportedCluster.DEFAULT_KEYSPACE)) {
                     statements.add("# for each of your keyspaces, in place of " + keyspace.name());
                 }
-                String name = keyspace.name().matches("[a-z][a-z0-9_]*")
-                        ? keyspace.name()
-                        : "\\\"" + keyspace.name() + "\\\"";
-                statements.add("cqlsh -e \"ALTER KEYSPACE " + name + " WITH replication = {'class': '"
-                        + keyspace.replication().name() + "'"
-                        + keyspace.replication().options().entrySet().stream()
-                                .map(option -> ", '" + option.getKey() + "': " + option.getValue())
-                                .collect(Collectors.joining())
-                        + "}\"");
+                var cql = new StringBuilder(
+                        "ALTER KEYSPACE " + CqlName.quoted(keyspace.name()) + " WITH replication = {'class': "
+                                + stringLiteral(keyspace.replication().name()));
+                for (var option : keyspace.replication().options().entrySet()) {
+                    String value = option.getValue();
+                    cql.append(", " + stringLiteral(option.getKey()) + ": "
+                            + (value.matches("\\d+") ? value : stringLiteral(value)));
+                }
+                statements.add("cqlsh -e " + quoted(cql + "}"));
             }
         }
         add(alter.node(), "nodetool describecluster shows one schema version", statements);
@@ -432,13 +480,15 @@ public final class Runbook {
             return isV06 ? fullRepair() : rebuild(rebuild);
         }
         if (request instanceof Move move) {
-            return nodetool + "move " + (isV06 ? "" : "-- ") + move.token();
+            return nodetool + "move " + (isV06 ? "" : "-- ")
+                    + quoted(move.token().toString());
         }
         if (request instanceof Repair) {
             return repair((OperatorAction.Requested) action);
         }
         if (request instanceof UnsafeRecover) {
-            return "ringsim admin unsafe-recover --force --live HOST:PORT --node " + request.node();
+            return "ringsim admin unsafe-recover --force --live HOST:PORT --node "
+                    + quoted(request.node().value());
         }
         if (request instanceof FlushMemtables) {
             return forAllKeyspaces("flush");
@@ -454,9 +504,9 @@ public final class Runbook {
         return "nodetool rebuild"
                 + rebuild.keyspace()
                         .filter(any -> profile.isAtLeast(Profile.V3_11))
-                        .map(name -> " -ks " + name)
+                        .map(name -> " -ks " + quoted(name))
                         .orElse("")
-                + rebuild.fromDatacenter().map(name -> " -- " + name).orElse("");
+                + rebuild.fromDatacenter().map(name -> " -- " + quoted(name)).orElse("");
     }
 
     private String repair(OperatorAction.Requested requested) {
@@ -467,7 +517,7 @@ public final class Runbook {
         }
         if (isV06) {
             var keyspace = values.remove("keyspace");
-            return (keyspace == null ? fullRepair() : nodetool + "repair " + keyspace)
+            return (keyspace == null ? fullRepair() : nodetool + "repair " + quoted(keyspace))
                     + (values.isEmpty() ? "" : "    # Cassandra 0.6 has no repair options");
         }
         if (profile == Profile.V2_1) {
@@ -482,11 +532,14 @@ public final class Runbook {
 
     private static String repairOption(String field, String value) {
         return switch (field) {
-            case "keyspace" -> value;
+            case "keyspace" -> quoted(value);
             case "primary_range" -> "-pr";
-            case "dc" -> "-dc " + value;
-            case "hosts" -> "-hosts " + value.replace(",", " -hosts "); // 2.1 does not split a list
-            default -> "--" + field.replace('_', '-') + (value.equals("true") ? "" : " " + value);
+            case "dc" -> "-dc " + quoted(value);
+            case "hosts" ->
+                Stream.of(value.split(",", -1)) // 2.1 does not split a list
+                        .map(host -> "-hosts " + quoted(host))
+                        .collect(Collectors.joining(" "));
+            default -> "--" + field.replace('_', '-') + (value.equals("true") ? "" : " " + quoted(value));
         };
     }
 
@@ -499,7 +552,7 @@ public final class Runbook {
     private String forAllKeyspaces(String command) {
         return isV06
                 ? forecast.after().keyspaces().stream()
-                        .map(keyspace -> nodetool + command + " " + keyspace.name())
+                        .map(keyspace -> nodetool + command + " " + quoted(keyspace.name()))
                         .collect(Collectors.joining("; "))
                 : nodetool + command;
     }

@@ -2,10 +2,11 @@ package io.ringsim.process;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.ringsim.host.config.HoconFile;
 import io.ringsim.host.config.HostConfig;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.TreeMap;
 
 /** Builds the configuration of a simulated host. */
 public final class HostConfigs {
@@ -16,7 +17,14 @@ public final class HostConfigs {
     static final Config SIMULATED =
             ConfigFactory.parseString("akka.loglevel = OFF, akka.stream.materializer.io.tcp.coalesce-writes = 0");
 
+    private static final Path NAME = Path.of("ring.host_config");
+
     private HostConfigs() {}
+
+    /** Parses the {@code host_config} of a scenario, with the rules of {@link HoconFile#parseUntrusted}. */
+    public static Config parse(String hocon) {
+        return HoconFile.parseUntrusted(NAME, hocon);
+    }
 
     /**
      * Returns the configuration of the host with the given address.
@@ -26,16 +34,14 @@ public final class HostConfigs {
      * @throws io.ringsim.input.BadInputException if the further HOCON is invalid
      */
     public static HostConfig of(String address, List<String> seeds, String extra) {
-        var own = ConfigFactory.parseString("""
-            ringsim.host { name = host, listen-address = "%s", seeds = [%s], cql-port = %s, stream-port = %s }
-            """.formatted(
-                address,
-                seeds.stream().map(seed -> HostConfig.quoted(seed + ":25520")).collect(Collectors.joining(", ")),
-                CQL_PORT,
-                STREAM_PORT));
+        var keys = new TreeMap<String, Object>();
+        keys.put("name", "host");
+        keys.put("listen-address", address);
+        keys.put("seeds", seeds.stream().map(seed -> seed + ":25520").toList());
+        keys.put("cql-port", CQL_PORT);
+        keys.put("stream-port", STREAM_PORT);
+        var host = ConfigFactory.parseMap(keys).atPath("ringsim.host");
         return HostConfig.of(
-                Path.of("ring.host_config"),
-                own.withFallback(SIMULATED).withFallback(ConfigFactory.parseString(extra)),
-                () -> LibraryConfig.DEFAULTS);
+                NAME, host.withFallback(SIMULATED).withFallback(parse(extra)), () -> LibraryConfig.DEFAULTS);
     }
 }

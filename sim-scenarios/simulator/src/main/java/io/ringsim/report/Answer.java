@@ -260,6 +260,9 @@ public final class Answer {
     }
 
     private String moved() {
+        if (run.nodes().isEmpty()) {
+            return format("streamed"); // the events of a stored run are missing or damaged
+        }
         var sender = Collections.max(run.nodes(), Comparator.comparingLong(RunResult.NodeRun::bytesOut));
         var receiver = Collections.max(run.nodes(), Comparator.comparingLong(RunResult.NodeRun::bytesIn));
         return format("streamed") + "; most from " + sender.node() + " (" + Amounts.bytes(sender.bytesOut())

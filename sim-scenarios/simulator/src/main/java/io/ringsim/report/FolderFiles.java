@@ -166,6 +166,7 @@ public final class FolderFiles {
     static void write(Path file, Stream<byte[]> parts) {
         Path temporary = file.resolveSibling("." + file.getFileName() + ".part");
         try {
+            Files.deleteIfExists(temporary); // in a received folder, it could be a link to any file
             try (var out = new BufferedOutputStream(Files.newOutputStream(temporary))) {
                 for (var each = parts.iterator(); each.hasNext(); ) {
                     out.write(each.next());

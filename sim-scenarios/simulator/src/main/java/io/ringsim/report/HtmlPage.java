@@ -3,14 +3,18 @@ package io.ringsim.report;
 import static io.ringsim.report.Markup.element;
 
 import io.ringsim.report.Markup.Element;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 
-/** Builds a self-contained HTML page that loads no external resources. */
+/** Builds a self-contained HTML page that loads no external resources, and allows its scripts only by hash. */
 public final class HtmlPage {
     private static final String UPLOT = "/META-INF/resources/webjars/uplot/1.6.30/dist/uPlot";
-    private static final String STYLES = "default-src 'none'; style-src 'unsafe-inline'";
-    private static final String SCRIPTS = STYLES + "; script-src 'unsafe-inline'";
+    private static final String POLICY =
+            "default-src 'none'; base-uri 'none'; form-action 'none'; style-src 'unsafe-inline'";
 
     /** The initial buffer size, in characters: about the length of a small run's report, including the player. */
     private static final int USUAL_LENGTH = 1 << 17;
@@ -25,26 +29,39 @@ public final class HtmlPage {
 
     /** Returns a page that may not run scripts. */
     public static String of(String title, String css, List<? extends Markup> body) {
-        return page(title, css, STYLES, body);
+        return page(title, css, POLICY, body);
     }
 
     /** Returns a page that ends with a script, which can use the charting library uPlot. */
     public static String withCharts(String title, String css, List<? extends Markup> body, String script) {
-        return chartPage(title, css, SCRIPTS, body, script);
+        return chartPage(title, css, POLICY, body, script);
     }
 
     /** Returns a page whose inline script may connect to the server that served the page. */
     static String live(String title, String css, List<? extends Markup> body, String script) {
-        return chartPage(title, css, SCRIPTS + "; connect-src 'self'", body, script);
+        return chartPage(title, css, POLICY + "; connect-src 'self'", body, script);
     }
 
     private static String chartPage(
             String title, String css, String policy, List<? extends Markup> body, String script) {
         var all = new ArrayList<Markup>(body);
-        // The CDATA section keeps the page well-formed XML.
-        all.add(element("script").add(new Markup.Verbatim("/*<![CDATA[*/\n" + Uplot.SCRIPT + "/*]]>*/")));
-        all.add(element("script").add(new Markup.Verbatim("/*<![CDATA[*/\n" + script + "/*]]>*/")));
-        return page(title, Uplot.CSS + css, policy, all);
+        var hashes = new StringBuilder();
+        for (var code : List.of(Uplot.SCRIPT, script)) {
+            // The CDATA section keeps the page well-formed XML. A browser normalizes line ends before it hashes.
+            var content = "/*<![CDATA[*/\n" + code.replace("\r\n", "\n") + "/*]]>*/";
+            all.add(element("script").add(new Markup.Verbatim(content)));
+            hashes.append(" 'sha256-").append(sha256(content)).append('\'');
+        }
+        return page(title, Uplot.CSS + css, policy + "; script-src" + hashes, all);
+    }
+
+    private static String sha256(String script) {
+        try {
+            var digest = MessageDigest.getInstance("SHA-256").digest(script.getBytes(StandardCharsets.UTF_8));
+            return Base64.getEncoder().encodeToString(digest);
+        } catch (NoSuchAlgorithmException missing) {
+            throw new IllegalStateException("every JVM must provide SHA-256", missing);
+        }
     }
 
     private static String page(String title, String css, String policy, List<? extends Markup> body) {

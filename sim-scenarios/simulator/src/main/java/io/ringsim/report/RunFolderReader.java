@@ -34,6 +34,8 @@ final class RunFolderReader {
 
     static StoredRun read(Path path) {
         Path folder = folder(FolderFiles.followLatest(path));
+        RunFolder.FILES.forEach(name -> rejectLink(folder.resolve(name)));
+        rejectLink(folder.resolve(RunFolder.EXPLANATION));
         Path verdict = folder.resolve(RunFolder.VERDICT);
         // The schema version comes first, because the events of another format would look corrupt.
         var json = RunJson.parse(verdict.toString(), content(verdict));
@@ -48,6 +50,14 @@ final class RunFolderReader {
             reader.record.onSeries(SeriesCsv.read(metrics.toString(), content(metrics), rows));
         }
         return reader.record.with(result, folder);
+    }
+
+    /** A link in a received folder could put a private file into an error message or a report. */
+    private static void rejectLink(Path file) {
+        if (Files.isSymbolicLink(file)) {
+            throw RunFolderException.badInput(
+                    file.toString(), "is a symbolic link", "replace it with the file of the run");
+        }
     }
 
     /** Returns the history of the offending key, or empty if the folder has none. */

@@ -6,6 +6,7 @@ import io.ringsim.history.RunEvent;
 import io.ringsim.history.RunResult;
 import io.ringsim.metric.TimeSeries;
 import io.ringsim.report.player.Recording;
+import io.ringsim.runtime.ShellWord;
 import io.ringsim.storage.disk.PlatformFiles;
 import java.nio.file.Path;
 import java.util.List;
@@ -67,7 +68,7 @@ public record StoredRun(
 
     /** Returns the start of a suggested command: the launcher's name or path as it runs in the working directory. */
     public static String launcher() {
-        return quoted(System.getProperty("ringsim.launcher", "./ringsim"));
+        return ShellWord.quoted(System.getProperty("ringsim.launcher", "./ringsim"));
     }
 
     /** Returns the {@code --plugin} options that a suggested command must repeat, each after a space. */
@@ -84,11 +85,6 @@ public record StoredRun(
 
     /** Quotes a path for a shell command, if necessary. */
     public static String quoted(Path path) {
-        return quoted(PlatformFiles.withSlashes(path));
-    }
-
-    /** Quotes an argument for a shell command, if necessary. */
-    public static String quoted(String text) {
-        return text.matches("[\\w./@%+=:,-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+        return ShellWord.quoted(PlatformFiles.withSlashes(path));
     }
 }

@@ -111,6 +111,12 @@ class HostingReaderTest {
             host_config: akka.clutser.gossip-interval = 2s       | did you mean akka.cluster.gossip-interval?
             host_config: akka.remote.nonsense = 2s               | correct or remove it
             host_config: nonsense = 1                            | Akka has no setting nonsense
+            host_config: include url("http://127.0.0.1:1/a")     | cannot include the URL
+            host_config: include file("a.conf")                  | cannot include a.conf
+            host_config: include classpath("reference.conf")     | cannot include reference.conf
+            host_config: include "reference"                     | cannot include reference
+            host_config: "akka.home = ${?PATH}"                  | not the environment
+            host_config: "akka.home = ${user.home}"              | not the environment
             """)
     void anInvalidKeyOfTheRingIsRejectedWithItsPlace(String key, String error) {
         assertOneError(ringWith(key) + "\nmembership: akka-cluster", "hosts.yaml:5:", error);

@@ -162,7 +162,7 @@ class RunFolderTest {
     @Test
     void providesTheReplayCommand() {
         assertThat(kept("out/grow/42", 42)).isEqualTo("./ringsim run out/grow/42/scenario.lock.yaml --seed 42");
-        assertThat(kept("o'ut/a b", -1)).isEqualTo("./ringsim run 'o'\\''ut/a b/scenario.lock.yaml' --seed -1");
+        assertThat(kept("o'ut/a b", -1)).isEqualTo("./ringsim run \"o'ut/a b/scenario.lock.yaml\" --seed -1");
     }
 
     private static String kept(String folder, long seed) {

@@ -64,6 +64,21 @@ class ArchitectureTest {
     }
 
     @Test
+    void onlyHoconFileParsesHoconThatIsNotAConstant() {
+        var parsers = new TreeSet<String>();
+        for (var type : OURS.that(JavaClass.Predicates.resideOutsideOfPackage("io.ringsim.bench.."))) {
+            for (var access : type.getAccessesFromSelf()) {
+                boolean parses = access.getTargetOwner().getPackageName().startsWith("com.typesafe.config")
+                        && access.getName().matches("parse(String|File|URL|Reader).*");
+                if (parses && !access.getOrigin().getName().equals("<clinit>")) {
+                    parsers.add(type.getSimpleName());
+                }
+            }
+        }
+        assertThat(parsers).containsExactly("HoconFile");
+    }
+
+    @Test
     void onlyTheWiringKnowsMoreThanOneSubsystem() {
         var knowing = new TreeSet<String>();
         for (var ours : OURS) {

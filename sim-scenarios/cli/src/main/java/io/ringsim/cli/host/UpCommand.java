@@ -14,6 +14,7 @@ import io.ringsim.host.local.RingLayout;
 import io.ringsim.input.BadInputException;
 import io.ringsim.input.Source;
 import io.ringsim.report.Json;
+import io.ringsim.runtime.ShellWord;
 import io.ringsim.server.LoopbackAdmin;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -306,14 +307,15 @@ public final class UpCommand implements Callable<Integer> {
     Python  Cluster(["%1$s"], port=%2$s).connect()
 
     Page    http://%4$s/
-    Admin   ringsim admin stop n1 --live %4$s%6$s
+    Admin   ringsim admin stop n1 --live %6$s%7$s
     Token   %5$s""".formatted(
                                 first.getAddress().getHostAddress(),
                                 first.getPort(),
                                 datacenterOf(ring, first),
                                 hostAndPort(admin.address()),
                                 admin.tokenFile(),
-                                tokenFile == null ? "" : " --token-file " + tokenFile);
+                                ShellWord.quoted(hostAndPort(admin.address())),
+                                tokenFile == null ? "" : " --token-file " + ShellWord.quoted(tokenFile.toString()));
     }
 
     /** The supported formats, for shell completion. */

@@ -34,6 +34,7 @@ import io.ringsim.plan.LoadedRing;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.ShellWord;
 import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.Model;
 import io.ringsim.scenario.OperatorAction;
@@ -353,7 +354,7 @@ final class PlanOptions {
         // Reject here what run would reject later.
         ScenarioReader.read(document, "the scenario for " + scenarioFile, List.of(), new Problems());
         Outputs.write(Path.of(scenarioFile), YamlText.print(document), overwrite);
-        shell.printErr("Wrote " + scenarioFile + ". To simulate it: ringsim run " + scenarioFile);
+        shell.printErr("Wrote " + scenarioFile + ". To simulate it: ringsim run " + ShellWord.quoted(scenarioFile));
     }
 
     /** Cassandra compares the rack names of two remote nodes ({@code AbstractNetworkTopologySnitch#compareEndpoints}). */

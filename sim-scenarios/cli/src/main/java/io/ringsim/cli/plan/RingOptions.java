@@ -22,6 +22,7 @@ import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.RingView;
+import io.ringsim.runtime.ShellWord;
 import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.generate.ConfigurationGenerator;
@@ -115,8 +116,7 @@ final class RingOptions {
         var words = new ArrayList<String>();
         BiConsumer<String, List<String>> add = (option, values) -> values.stream()
                 .filter(value -> !value.isEmpty())
-                .forEach(value -> words.add(option + " "
-                        + (value.matches("[\\w./:=,-]+") ? value : '"' + value.replaceAll("[\"$`]", "\\\\$0") + '"')));
+                .forEach(value -> words.add(option + " " + ShellWord.quoted(value)));
         add.accept("--ring", List.of(file));
         add.accept("--status", List.of(status));
         add.accept("--with", with);

@@ -19,6 +19,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.TokenRing;
+import io.ringsim.runtime.ShellWord;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import java.util.ArrayList;
@@ -135,9 +136,10 @@ record RingSummary(
         return ring.nodes().stream()
                 .filter(loaded::isDown)
                 .findFirst()
-                .map(dead -> "ringsim plan replace " + arguments + " --node new-node --replaced " + dead)
+                .map(dead -> "ringsim plan replace " + arguments + " --node new-node --replaced "
+                        + ShellWord.quoted(dead.value()))
                 .orElse("ringsim plan add " + arguments + " --count 3"
-                        + (ring.datacenters().size() > 1 ? " --dc " + replicated.get() : ""));
+                        + (ring.datacenters().size() > 1 ? " --dc " + ShellWord.quoted(replicated.get()) : ""));
     }
 
     private static List<Operation> operations(LoadedRing loaded, Shell shell) {

@@ -6,6 +6,7 @@ import io.ringsim.cli.terminal.Outputs;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.file.ScenarioSchema;
 import io.ringsim.input.BadInputException;
+import io.ringsim.runtime.ShellWord;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -94,7 +95,7 @@ public final class InitCommand implements Callable<Integer> {
             }
             shell.printErr("Wrote " + scenario + ", and " + schema + " for your editor.");
         }
-        shell.printErr("Next: ringsim run " + (file.contains(" ") ? '"' + file + '"' : file));
+        shell.printErr("Next: ringsim run " + ShellWord.quoted(file));
         return ExitCode.OK;
     }
 }

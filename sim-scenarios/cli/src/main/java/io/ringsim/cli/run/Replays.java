@@ -8,6 +8,7 @@ import io.ringsim.history.RunListener;
 import io.ringsim.history.RunResult;
 import io.ringsim.report.RunFolder;
 import io.ringsim.report.StoredRun;
+import io.ringsim.runtime.ShellWord;
 import io.ringsim.scenario.Scenario;
 import java.nio.file.Path;
 import java.util.List;
@@ -46,7 +47,7 @@ final class Replays {
                 && !stored.isPartial()
                 && !hash.get().equals(stored.result().traceHash())) {
             shell.printErr("This output is from a replay that differs from the stored run. To see where, run:"
-                    + " ringsim replay " + run + StoredRun.pluginOptions());
+                    + " ringsim replay " + ShellWord.quoted(run) + StoredRun.pluginOptions());
         }
         return hash.isPresent();
     }

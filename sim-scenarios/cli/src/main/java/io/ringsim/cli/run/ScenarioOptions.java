@@ -14,6 +14,7 @@ import io.ringsim.input.Units;
 import io.ringsim.report.FolderFiles;
 import io.ringsim.report.StoredRun;
 import io.ringsim.runtime.SeedRange;
+import io.ringsim.runtime.ShellWord;
 import io.ringsim.storage.disk.PlatformFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -165,10 +166,10 @@ final class ScenarioOptions {
         variant.settings().stream()
                 .filter(setting -> !settings.contains(setting))
                 .forEach(all::add);
-        String command = StoredRun.launcher() + " run " + StoredRun.quoted(file)
+        String command = StoredRun.launcher() + " run " + ShellWord.quoted(file)
                 + all.stream()
-                        .map(setting -> " --set " + StoredRun.quoted(setting))
-                        .collect(Collectors.joining()) + (until.isEmpty() ? "" : " --until " + StoredRun.quoted(until))
+                        .map(setting -> " --set " + ShellWord.quoted(setting))
+                        .collect(Collectors.joining()) + (until.isEmpty() ? "" : " --until " + ShellWord.quoted(until))
                 + StoredRun.pluginOptions();
 
         String directory =

@@ -15,6 +15,7 @@ import io.ringsim.file.ScenarioReader;
 import io.ringsim.history.RunResult;
 import io.ringsim.input.BadInputException;
 import io.ringsim.report.StoredRun;
+import io.ringsim.runtime.ShellWord;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.sweep.Shrinker;
 import io.ringsim.sweep.TrialExecutor;
@@ -85,8 +86,8 @@ public final class ShrinkCommand implements Callable<Integer> {
             Optional<Shrinker.Progress> found = Shrinker.shrink(original, worlds, line);
             line.clear();
             if (found.isEmpty()) {
-                shell.printErr("The scenario no longer fails. To see what changed, run: ringsim replay " + run
-                        + StoredRun.pluginOptions());
+                shell.printErr("The scenario no longer fails. To see what changed, run: ringsim replay "
+                        + ShellWord.quoted(run) + StoredRun.pluginOptions());
                 return interrupt.isRequested() ? ExitCode.INTERRUPTED : ExitCode.NOT_DETERMINISTIC;
             }
             write(original, found.get(), target);

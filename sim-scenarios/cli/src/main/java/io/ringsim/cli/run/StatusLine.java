@@ -13,8 +13,11 @@ final class StatusLine {
 
     void draw(String line) {
         String cut = line.substring(0, Math.min(line.length(), shell.terminal().columns()));
-        shell.err()
-                .print("\r" + cut + " ".repeat(Math.max(0, drawnWidth - cut.length())) + (cut.isEmpty() ? "\r" : ""));
+        shell.err().write('\r');
+        shell.err().print(cut + " ".repeat(Math.max(0, drawnWidth - cut.length())));
+        if (cut.isEmpty()) {
+            shell.err().write('\r');
+        }
         shell.err().flush();
         drawnWidth = cut.length();
     }

@@ -10,6 +10,7 @@ import io.ringsim.file.PluginJars;
 import io.ringsim.input.BadInputException;
 import io.ringsim.input.MalformedTextException;
 import io.ringsim.input.Source;
+import io.ringsim.runtime.ShellWord;
 import io.ringsim.streaming.channel.SharedSecret;
 import io.ringsim.sweep.cluster.SweepHost;
 import io.ringsim.sweep.cluster.SweepWorker;
@@ -41,7 +42,8 @@ public final class SweepWorkers {
             var self = Arguments.read("--listen", address, SweepWorkers::address);
             var secret = secret(secretFile);
             var host = new SweepHost(free(self), secret, build(), shell::printErr);
-            shell.printErr("add workers on other machines, with the same secret: ringsim node --worker " + address);
+            shell.printErr("add workers on other machines, with the same secret: ringsim node --worker "
+                    + ShellWord.quoted(address));
             return host;
         } catch (IOException failed) {
             throw new UncheckedIOException(failed.getMessage(), failed);

@@ -21,6 +21,12 @@ import java.util.function.Supplier;
  */
 public record Shell(
         PrintStream out, PrintStream err, InputStream in, Terminal terminal, Supplier<ScenarioRunner> runner) {
+    /** Makes both output streams escape control characters. A command writes its own control sequences as bytes. */
+    public Shell {
+        out = new EscapingPrintStream(out, terminal.outIsTerminal() && terminal.color());
+        err = new EscapingPrintStream(err, false);
+    }
+
     /** Reads a file, or standard input if the name is {@code -}. */
     public Source read(String file) {
         if (!file.equals("-")) {

@@ -1,6 +1,7 @@
 package io.ringsim.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.ringsim.cli.CommandResult;
 import io.ringsim.data.Bytes;
@@ -12,6 +13,7 @@ import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.fixtures.Golden;
 import io.ringsim.fixtures.Pasting;
+import io.ringsim.report.Browser;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.storage.disk.RealDisk;
@@ -24,10 +26,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -46,7 +51,7 @@ class DamagedFolderTest {
         }
     }
 
-    private static void check(String what, Path damaged, String... command) {
+    private static int check(String what, Path damaged, String... command) {
         CommandResult ran = CommandResult.with(command);
 
         assertThat(ran.exitCode())
@@ -54,16 +59,95 @@ class DamagedFolderTest {
                 .isIn(0, 1, 2);
         assertThat(ran.err()).as(what).doesNotContain("\tat ");
         assertThat(ran.exitCode() == 2 && ran.err().isBlank()).as(what).isFalse();
+        assertThat(ran.out() + ran.err()).as(what).doesNotContain("\033");
+        return ran.exitCode();
+    }
+
+    private Path smallRun() {
+        String scenario = Golden.resource("scenarios/runs/small.yaml").toString();
+        assertThat(CommandResult.with("run", scenario, "--out", folder.toString())
+                        .exitCode())
+                .isZero();
+        return folder.resolve("small/42");
+    }
+
+    /** Appends markup and an escape sequence to each string in turn, and keeps every change that the reader accepts. */
+    @Tag("full")
+    @Test
+    void hostileTextInEveryStringOfARunIsShownAsText() throws Exception {
+        Path run = smallRun();
+        Path page = folder.resolve("report.html");
+        Path verdict = run.resolve("verdict.json");
+        Path events = run.resolve("events.ndjson");
+        var strings = Pattern.compile("(\"(?:[^\"\\\\]|\\\\.)*+)\"( ?:)?")
+                .matcher(Files.readString(verdict) + Files.readString(events))
+                .results()
+                .filter(match -> match.group(2) == null)
+                .map(match -> match.group(1));
+        for (String string : strings.distinct().toList()) {
+            String hostile = string + "\\\"'></script></title></select><img/id='injected'/src='x'>\\u001b[2J\"";
+            replace(string + '"', hostile, verdict, events);
+            // An event of an unknown kind is not drawn, which would hide its other strings.
+            boolean isKind = Files.readString(events).contains("\"kind\":" + hostile);
+            if (check(hostile, run, "report", run.toString(), "-o", page.toString()) == 2 || isKind) {
+                replace(hostile, string + '"', verdict, events);
+            }
+        }
+        assertThat(CommandResult.with("replay", run.toString()).toString())
+                .contains("\\u001b")
+                .doesNotContain("\033");
+        check("diff", run, "diff", run.toString(), run.toString());
+
+        assumeTrue(Browser.find().isPresent(), "needs Chromium");
+        try (var browser = Browser.start(Browser.find().orElseThrow(), folder.resolve("profile"))) {
+            browser.open(page.toUri());
+            assertThat(browser.errors()).isEmpty();
+            assertThat(browser.evaluate("document.getElementById('nodes-now').textContent")
+                            .asText())
+                    .contains("<img");
+            assertThat(browser.evaluate("document.querySelectorAll('#injected').length")
+                            .asInt())
+                    .isZero();
+
+            browser.evaluate(
+                    "document.body.appendChild(document.createElement('script')).text = 'document.title = 42'");
+            assertThat(browser.evaluate("document.title").asText()).isNotEqualTo("42");
+        }
+    }
+
+    private static void replace(String text, String replacement, Path... files) throws IOException {
+        for (Path file : files) {
+            Files.writeString(file, Files.readString(file).replace(text, replacement));
+        }
+    }
+
+    @Tag("full")
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void aLinkInARunFolderNeitherReadsNorWritesAnotherFile() throws IOException {
+        Path run = smallRun();
+        Path secret = Files.writeString(folder.resolve("other.txt"), "s3cret");
+        Files.createSymbolicLink(run.resolve(".report.html.part"), secret);
+        check(
+                "write",
+                run,
+                "report",
+                run.toString(),
+                "-o",
+                run.resolve("report.html").toString());
+        assertThat(secret).hasContent("s3cret");
+
+        Files.delete(run.resolve("scenario.lock.yaml"));
+        Files.createSymbolicLink(run.resolve("scenario.lock.yaml"), secret);
+        assertThat(CommandResult.with("replay", run.toString()).err())
+                .contains("symbolic link")
+                .doesNotContain("s3cret");
     }
 
     @Tag("full")
     @Test
     void reportsOfRuns() throws IOException {
-        String scenario = Golden.resource("scenarios/runs/small.yaml").toString();
-        assertThat(CommandResult.with("run", scenario, "--out", folder.toString())
-                        .exitCode())
-                .isZero();
-        Path run = folder.resolve("small/42");
+        Path run = smallRun();
         List<Path> files = files(run).stream()
                 .filter(file -> file.toString().endsWith("json"))
                 .toList();

@@ -1,8 +1,11 @@
 package io.ringsim.cli.terminal;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.report.DataTable;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -20,6 +23,14 @@ class TerminalTest {
         assertThat(painted(Map.of("TERM", "xterm"), false)).isEqualTo("failed");
         assertThat(painted(Map.of("TERM", "xterm", "NO_COLOR", "1"), true)).isEqualTo("failed");
         assertThat(painted(Map.of(), true)).isEqualTo("failed");
+    }
+
+    @Test
+    void onlyColoursAndLineEndsReachTheTerminal() {
+        var bytes = new ByteArrayOutputStream();
+        new EscapingPrintStream(new PrintStream(bytes, true, UTF_8), true).append("\033[31m\033[8m\r\233\t\r\n");
+
+        assertThat(bytes.toString(UTF_8)).isEqualTo("\033[31m\\u001b[8m\\u000d\\u009b\t\r\n");
     }
 
     @Test

@@ -9,6 +9,7 @@ import com.typesafe.config.ConfigIncluderFile;
 import com.typesafe.config.ConfigIncluderURL;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.ConfigRenderOptions;
 import io.ringsim.input.BadInputException;
 import io.ringsim.input.Source;
 import java.io.File;
@@ -25,9 +26,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Parses a HOCON file and its includes, with limits on their number, total size and nesting. The library has no such
- * limits, so each file is checked before the library reads it.
+ * limits, so each file is checked before the library reads it. All HOCON from users is parsed here.
  */
-final class HoconFile implements ConfigIncluder, ConfigIncluderFile, ConfigIncluderURL, ConfigIncluderClasspath {
+public final class HoconFile implements ConfigIncluder, ConfigIncluderFile, ConfigIncluderURL, ConfigIncluderClasspath {
     static final int MAX_DEPTH = 50;
 
     private static final int MAX_INCLUDES = 100;
@@ -42,13 +43,18 @@ final class HoconFile implements ConfigIncluder, ConfigIncluderFile, ConfigInclu
     private static final Pattern TOKEN = Pattern.compile(
             "\"\"\"(?:[^\"]++|\"(?!\"\"))*+\"*+|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"?|(?:#|//)[^\\n]*+|[\\[\\]{}]");
 
+    /** Matches a substitution that could read an environment variable or a system property. */
+    private static final Pattern EXTERNAL_SUBSTITUTION = Pattern.compile("\\$\\{(?!\\??akka\\.)");
+
     private final Path root;
+    private final boolean allowsIncludes;
     private @Nullable ConfigIncluder library;
     private int includes;
     private long characters;
 
-    private HoconFile(Path root) {
+    private HoconFile(Path root, boolean allowsIncludes) {
         this.root = root;
+        this.allowsIncludes = allowsIncludes;
     }
 
     /**
@@ -58,7 +64,7 @@ final class HoconFile implements ConfigIncluder, ConfigIncluderFile, ConfigInclu
      * @throws com.typesafe.config.ConfigException if the syntax is invalid
      */
     static Config parse(Path file) {
-        var includer = new HoconFile(file);
+        var includer = new HoconFile(file, true);
         var text = includer.check(file);
         var options = ConfigParseOptions.defaults()
                 .setOriginDescription(file.toString())
@@ -70,6 +76,34 @@ final class HoconFile implements ConfigIncluder, ConfigIncluderFile, ConfigInclu
                     : ConfigFactory.parseString(text, options);
         } catch (StackOverflowError longPath) {
             throw tooDeep(file.toString(), 0);
+        }
+    }
+
+    /**
+     * Parses HOCON that is part of a scenario, without resolving its substitutions. The text may include nothing, and
+     * substitute only Akka's settings, so that it reads nothing from the machine.
+     *
+     * @param name the name of the text in error messages
+     * @throws BadInputException if the text breaks these rules or exceeds a limit
+     * @throws com.typesafe.config.ConfigException if the syntax is invalid
+     */
+    public static Config parseUntrusted(Path name, String text) {
+        var includer = new HoconFile(name, false);
+        includer.checkLimits(name, text);
+        try {
+            var config = ConfigFactory.parseString(
+                    text, ConfigParseOptions.defaults().setIncluder(includer));
+            if (EXTERNAL_SUBSTITUTION
+                    .matcher(config.root().render(ConfigRenderOptions.concise()))
+                    .find()) {
+                throw BadInputException.in(
+                        name.toString(),
+                        "can substitute only ${akka.*}, not the environment",
+                        "write the value itself");
+            }
+            return config;
+        } catch (StackOverflowError longPath) {
+            throw tooDeep(name.toString(), 0);
         }
     }
 
@@ -87,6 +121,11 @@ final class HoconFile implements ConfigIncluder, ConfigIncluderFile, ConfigInclu
         if (text.indexOf(0) >= 0) {
             throw BadInputException.in(file.toString(), "is binary or UTF-16", "save the file as UTF-8");
         }
+        checkLimits(file, text);
+        return text;
+    }
+
+    private void checkLimits(Path file, String text) {
         characters += text.length();
         if (characters > MAX_CHARACTERS) {
             throw BadInputException.in(
@@ -103,11 +142,18 @@ final class HoconFile implements ConfigIncluder, ConfigIncluderFile, ConfigInclu
                         text.substring(0, token.end()).lines().count());
             }
         }
-        return text;
+    }
+
+    private void checkIncludesAreAllowed(String name) {
+        if (!allowsIncludes) {
+            throw BadInputException.in(
+                    root.toString(), "cannot include " + name, "copy the settings into the scenario");
+        }
     }
 
     /** Counts an include, and checks each file that its name can stand for. */
     private void checkInclude(String name, UnaryOperator<String> locate) {
+        checkIncludesAreAllowed(name);
         if (++includes > MAX_INCLUDES) {
             throw BadInputException.in(
                     root.toString(),
@@ -167,6 +213,7 @@ final class HoconFile implements ConfigIncluder, ConfigIncluderFile, ConfigInclu
     }
 
     private BadInputException urlInclude(String url) {
+        checkIncludesAreAllowed("the URL " + url);
         return BadInputException.in(
                 root.toString(),
                 "includes the URL " + url + ", whose size cannot be limited",

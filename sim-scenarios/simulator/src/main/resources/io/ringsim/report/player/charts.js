@@ -54,7 +54,7 @@ function drawPanel(id, charts, shared = view) {
   const halves = charts.filter(chart => !chart.wide);
   if (halves.length % 2) halves.at(-1).wide = true;
   const shape = chart => escape([box.clientWidth, view.paint.theme, ...chart.series.map(one => one.label), chart.log]);
-  const html = charts.map(chart => `<figure${chart.wide ? ' class="whole"' : ''} data-shape="${shape(chart)}"><figcaption><b>${escape(chart.title)}</b> ${chart.note ?? ''}</figcaption></figure>`);
+  const html = charts.map(chart => `<figure${chart.wide ? ' class="whole"' : ''} data-shape="${shape(chart)}"><figcaption><b>${escape(chart.title)}</b> ${escape(chart.note ?? '')}</figcaption></figure>`);
   if (fill(box, html.join(''))) {
     plots.get(id)?.forEach(old => old.plot.destroy());
     plots.set(id, charts.map((chart, k) => new Plot(box.children[k], chart, shared)));

@@ -120,7 +120,7 @@ export function live(first, page) {
     if (![...$l('live-speed').options].some(option => option.value === speed)) $l('live-speed').add(new Option(`${speed}× real time`, speed));
     if ($l('live-speed').value !== speed) $l('live-speed').value = speed;
     const run = page.run();
-    const option = ([name, ids]) => `<option value="${ids.join(' ')}">${escape(name)}</option>`;
+    const option = ([name, ids]) => `<option value="${escape(ids.join(' '))}">${escape(name)}</option>`;
     const { states } = ringAt(run, run.end);
     const nodes = run.nodes.filter((_, i) => states[i] !== 'LEFT').map(node => option([node.id, [node.id]])).join('');
     const targets = nodes + groupsOf(run).map(option).join('');

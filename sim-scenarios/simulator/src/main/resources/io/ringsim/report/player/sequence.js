@@ -70,7 +70,7 @@ export function sequenceDiagramOf(run, chosen, paint, width) {
     const body = row.note ? note(row, y, left, right, paint) : arrow(row, y, x(row.from), x(row.to), paint);
     return `<g class="row" data-t="${row.t}" data-k="${k}"><rect class="hit" x="0" y="${y}" width="${TIMES - 4}" height="${ROW}" fill="transparent"/>${stamp}${body}</g>`;
   });
-  const more = participants.length > lifelines.length ? `<p class="soft">Showing ${list(lifelines)}; ${participants.length - lifelines.length} more omitted.</p>` : '';
+  const more = participants.length > lifelines.length ? `<p class="soft">Showing ${escape(list(lifelines))}; ${participants.length - lifelines.length} more omitted.</p>` : '';
   return `<svg class="heads" width="${width}" height="30" aria-hidden="true">${lifelines.map(id => head(run, id, x(id), paint)).join('')}</svg>`
     + `<svg width="${width}" height="${height}" role="img" aria-label="${escape(textOf(rows))}"><defs>${tip(paint)}</defs>${lines.join('')}${drawn.join('')}</svg>${more}`;
 }
