@@ -776,6 +776,7 @@
             <exclude>io/ringsim/runtime/RealTime.java</exclude>
             <exclude>io/ringsim/runtime/SeedRange.java</exclude>
             <exclude>io/ringsim/runtime/SeedRun.java</exclude>
+            <exclude>io/ringsim/runtime/ShellWord.java</exclude>
             <exclude>io/ringsim/runtime/Stages.java</exclude>
             <exclude>io/ringsim/runtime/Sublists.java</exclude>
             <exclude>io/ringsim/runtime/Sweep.java</exclude>
