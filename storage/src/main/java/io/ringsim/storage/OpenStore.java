@@ -62,6 +62,7 @@ final class OpenStore {
     private final MemoryBudget pendingWrites;
 
     private final SuspendedRanges suspended;
+    private final WithheldTables withheld;
 
     private volatile NodeRecord record;
     private boolean retryScheduled;
@@ -79,6 +80,7 @@ final class OpenStore {
             NodeRecord record) {
         this.context = context;
         this.suspended = new SuspendedRanges(context.getSelf());
+        this.withheld = setup.withheld();
         this.io = io;
         this.diskTime = setup.diskTime();
         this.executor = executor;
@@ -87,7 +89,7 @@ final class OpenStore {
         this.engine = engine;
         this.record = record;
         this.snapshots = new SnapshotHandlers(setup, engine, io, Clock.of(context.getSystem()));
-        this.streams = new StoreStreamingHandlers(context, engine, snapshots, io, () -> this.record);
+        this.streams = new StoreStreamingHandlers(context, engine, snapshots, io, () -> this.record, withheld);
         this.pendingWrites = new MemoryBudget(2 * MemoryBudget.share(context.getSystem()));
         this.reads = new Stage(engine.limits().concurrentReads());
         this.writes = new Stage(engine.limits().concurrentWrites());
@@ -97,6 +99,14 @@ final class OpenStore {
         var handlers = Behaviors.receive(LocalStore.Command.class)
                 .onMessage(LocalStore.Command.class, suspended::intercept, handled -> Behaviors.same())
                 .onMessage(LocalStore.Apply.class, this::onApply)
+                .onMessage(
+                        LocalStore.Read.class,
+                        read -> withheld.areReadBy(read.query()),
+                        read -> withhold(read.replyTo()))
+                .onMessage(
+                        LocalStore.ReadRange.class,
+                        read -> withheld.contains(read.query().table()),
+                        read -> withhold(read.replyTo()))
                 .onMessage(LocalStore.Read.class, this::onRead)
                 .onMessage(LocalStore.ReadRange.class, this::onReadRange)
                 .onMessage(LocalStore.DefineTables.class, this::onDefine)
@@ -112,7 +122,7 @@ final class OpenStore {
                 .onMessageEquals(Written.INSTANCE, Behaviors::same)
                 .onMessage(Maintenance.GetOpenResources.class, this::onGetOpen)
                 .onSignal(PostStop.class, stop -> onStop());
-        return new StoreMaintenanceHandlers(engine, io, suspended, () -> record)
+        return new StoreMaintenanceHandlers(engine, io, suspended, () -> record, withheld)
                 .addTo(streams.addTo(snapshots.addTo(handlers)))
                 .build();
     }
@@ -163,6 +173,11 @@ final class OpenStore {
         var rejection = record.readRejectionReason().filter(any -> !LocalStore.isSystemTable(table));
         rejection.ifPresent(reason -> replyTo.tell(new LocalStore.Refused(reason)));
         return rejection.isPresent();
+    }
+
+    private Behavior<LocalStore.Command> withhold(ActorRef<? super LocalStore.Refused> replyTo) {
+        replyTo.tell(new LocalStore.Refused(withheld.reason()));
+        return Behaviors.same();
     }
 
     private Behavior<LocalStore.Command> onRead(LocalStore.Read read) {

@@ -39,11 +39,17 @@ final class StoreMaintenanceHandlers {
     private final StorageEngine engine;
     private final SuspendedRanges suspended;
     private final Supplier<NodeRecord> record;
+    private final WithheldTables withheld;
     /** The number of requests to stop cleanup so far. Disk I/O threads read this counter. */
     private final AtomicLong stops = new AtomicLong();
 
     StoreMaintenanceHandlers(
-            StorageEngine engine, ExecutorIo io, SuspendedRanges suspended, Supplier<NodeRecord> record) {
+            StorageEngine engine,
+            ExecutorIo io,
+            SuspendedRanges suspended,
+            Supplier<NodeRecord> record,
+            WithheldTables withheld) {
+        this.withheld = withheld;
         this.record = record;
         this.suspended = suspended;
         this.engine = engine;
@@ -156,6 +162,10 @@ final class StoreMaintenanceHandlers {
     private SortedMap<TableId, List<MerkleTree>> hash(KeyspaceRanges requested) throws IOException {
         var trees = new TreeMap<TableId, List<MerkleTree>>();
         for (var table : engine.tables().of(requested.keyspace())) {
+            if (withheld.contains(table.table().id())) {
+                trees.put(table.table().id(), List.of());
+                continue;
+            }
             Io.Task<Boolean> hash = () -> {
                 var ofTable = new ArrayList<MerkleTree>();
                 for (var range : requested.ranges()) {

@@ -62,6 +62,7 @@ final class StoreStreamingHandlers implements Closeable {
     private final StorageEngine engine;
     private final SnapshotHandlers snapshots;
     private final Supplier<NodeRecord> record;
+    private final WithheldTables withheld;
     private final OutgoingFiles outgoing = new OutgoingFiles();
     private final IncomingFiles incoming;
     /** The names of the selections that were requested and are not complete yet. */
@@ -78,7 +79,9 @@ final class StoreStreamingHandlers implements Closeable {
             StorageEngine engine,
             SnapshotHandlers snapshots,
             ExecutorIo io,
-            Supplier<NodeRecord> record) {
+            Supplier<NodeRecord> record,
+            WithheldTables withheld) {
+        this.withheld = withheld;
         this.record = record;
         this.context = context;
         this.io = io;
@@ -184,6 +187,12 @@ final class StoreStreamingHandlers implements Closeable {
                 .toList();
         paxosTable(select)
                 .ifPresent(table -> wanted.add(Map.entry(table, Coverage.of(all).ranges())));
+        // A repair reports the tables that it omits. The receiver of any other stream relies on getting all rows.
+        boolean isPartial =
+                wanted.removeIf(each -> withheld.areIn(each.getKey().table().id()));
+        if (isPartial && select.repairPeer().isEmpty()) {
+            throw new IOException(withheld.reason());
+        }
         try {
             for (var each : wanted) {
                 var table = each.getKey();

@@ -147,8 +147,7 @@ final class PaxosTask {
 
     /** Each incarnation has its own state, so a proposal from before a drop or truncation is never completed. */
     private Bytes row() {
-        var table = partitionId.table();
-        return Bytes.utf8(table.keyspace() + "." + table.uniqueName());
+        return LocalStore.paxosRow(partitionId.table());
     }
 
     /**

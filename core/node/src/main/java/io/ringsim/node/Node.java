@@ -78,6 +78,8 @@ public final class Node extends AbstractBehavior<Node.Command> {
                     Operate,
                     ForceRemoval,
                     CancelOperation,
+                    RunRepair,
+                    CancelRepair,
                     Reconfigure,
                     ChangeSchema,
                     AskMetadata,
@@ -104,6 +106,21 @@ public final class Node extends AbstractBehavior<Node.Command> {
 
     /** Cancels the running operation, which then fails. */
     public record CancelOperation(String reason) implements Command {}
+
+    /**
+     * Starts a repair that yields: the node ends it in favor of another operation, and starts it again afterwards.
+     *
+     * @param isScheduled whether the repair yields to all operations, or only to a cleanup, which Cassandra runs beside it
+     */
+    @API(status = API.Status.INTERNAL)
+    public record RunRepair(Operate operate, boolean isScheduled) implements Command {}
+
+    /** Cancels the repair that this node coordinates, including its streams. Replies once the repair has ended. */
+    @API(status = API.Status.INTERNAL)
+    public record CancelRepair(ActorRef<? super Operation.Outcome> replyTo) implements Command {
+        /** The outcome of a cancelled repair. */
+        public static final Operation.Outcome OUTCOME = new Operation.Failed("the repair was cancelled", List.of());
+    }
 
     /**
      * Changes settings until the node restarts, as the {@code set} commands of nodetool do. The throttles apply to work
@@ -247,6 +264,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
     private volatile int generation;
     private final ActorRef<? super Event> watcher;
     private final OperationSlot operations;
+    private final RepairInterruptions interruptions;
     private final StartupSteps startup;
 
     private final LocalNodeState localState;
@@ -349,6 +367,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
         store.tell(new LocalStore.SaveRecord(record));
         this.repairs = spawnRepairs();
         context.watch(repairs);
+        this.interruptions = new RepairInterruptions(operations, repairs, this::begin);
         this.bootstrapTokens = settings.operations()
                 .legacyDelays()
                 .map(byLoad -> context.spawn(BootstrapTokenService.create(node, network, store), "halving-tokens"));
@@ -427,6 +446,14 @@ public final class Node extends AbstractBehavior<Node.Command> {
                 .onMessage(Operate.class, this::onOperate)
                 .onMessage(ForceRemoval.class, force -> tellOperation(Operation.Force.INSTANCE))
                 .onMessage(CancelOperation.class, cancel -> tellOperation(new Operation.Cancel(cancel.reason())))
+                .onMessage(RunRepair.class, repair -> {
+                    interruptions.run(repair);
+                    return this;
+                })
+                .onMessage(CancelRepair.class, cancel -> {
+                    interruptions.cancel(cancel);
+                    return this;
+                })
                 .onMessage(ClientCommand.class, this::onClientCommand)
                 .onMessage(GetState.class, this::onGetState)
                 .onMessage(Watch.class, this::onWatch)
@@ -620,11 +647,16 @@ public final class Node extends AbstractBehavior<Node.Command> {
     }
 
     private Behavior<Command> onOperate(Operate command) {
+        interruptions.operate(command);
+        return this;
+    }
+
+    private void begin(Operate command) {
         var request = command.request();
         var rejection = preconditions().rejectionReason(request);
         if (rejection.isPresent()) {
             command.replyTo().tell(new Operation.Refused(Operation.Cause.WRONG_STATE, rejection.get()));
-            return this;
+            return;
         }
         plans++;
         startup.operationStarted(request, localState.record());
@@ -654,7 +686,6 @@ public final class Node extends AbstractBehavior<Node.Command> {
         } else {
             operations.begin(request, plans, steps, command.replyTo());
         }
-        return this;
     }
 
     private OperationPreconditions preconditions() {
@@ -788,7 +819,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
             } else if (localState.mode() == Mode.DRAINING) {
                 drain();
             }
-            operations.end(ended.outcome());
+            interruptions.end(ended.outcome());
         }
         return this;
     }

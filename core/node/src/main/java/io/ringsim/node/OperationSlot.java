@@ -71,6 +71,11 @@ final class OperationSlot {
         return new Operation.Completed(completed.sessions(), missing);
     }
 
+    /** Frees the slot without a reply, because the operation will start again. */
+    void suspend() {
+        running = null;
+    }
+
     /** Frees the slot and sends the outcome to the requester. */
     void end(Operation.Outcome outcome) {
         var ended = running;

@@ -7,6 +7,7 @@ import io.ringsim.operation.RepairMessage.Trees;
 import io.ringsim.ring.Partitioner;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -33,7 +34,7 @@ final class MerkleTreeAssembler {
                 for (int first = 0; first < tree.leaves(); first += MAX_LEAVES) {
                     int count = Math.min(MAX_LEAVES, tree.leaves() - first);
                     if (leaves + count > MAX_LEAVES) {
-                        messages.add(new Trees(id, messages.size(), parts, false));
+                        messages.add(new Trees(id, messages.size(), parts, false, List.of()));
                         parts.clear();
                         leaves = 0;
                     }
@@ -42,7 +43,11 @@ final class MerkleTreeAssembler {
                 }
             }
         }
-        messages.add(new Trees(id, messages.size(), parts, true));
+        var withheld = trees.entrySet().stream()
+                .filter(table -> table.getValue().isEmpty())
+                .map(Map.Entry::getKey)
+                .toList();
+        messages.add(new Trees(id, messages.size(), parts, true, withheld));
         return messages;
     }
 
@@ -64,6 +69,7 @@ final class MerkleTreeAssembler {
             }
             ofTable.get(ofTable.size() - 1).add(part.first(), part.hashes());
         }
+        batch.withheld().forEach(table -> trees.put(table, List.of()));
         return batch.isLast();
     }
 

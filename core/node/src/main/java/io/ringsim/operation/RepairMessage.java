@@ -66,9 +66,11 @@ sealed interface RepairMessage extends WireMessage {
      * One batch of the requested Merkle tree leaves.
      *
      * @param index the position of the batch in the response, from 0
+     * @param withheld the tables that the replica excludes from repairs
      */
-    record Trees(long id, int index, List<Part> parts, boolean isLast) implements Response {
+    record Trees(long id, int index, List<Part> parts, boolean isLast, List<TableId> withheld) implements Response {
         public Trees {
+            withheld = List.copyOf(withheld);
             parts = List.copyOf(parts);
         }
 
@@ -92,6 +94,19 @@ sealed interface RepairMessage extends WireMessage {
      * @param first the index of the first leaf
      */
     record Part(TableId table, TokenRange range, int depth, int first, Bytes hashes) {}
+
+    /** Withdraws a {@link Sync}, and cancels its streams. Cassandra has no verb for that. */
+    record Abort(long id) implements RepairMessage {
+        @Override
+        public long wireBytes() {
+            return HEADER_BYTES;
+        }
+
+        @Override
+        public String kind() {
+            return "SYNC_REQ";
+        }
+    }
 
     /** Reports that a sync request has completed. */
     record Synced(long id) implements Response {

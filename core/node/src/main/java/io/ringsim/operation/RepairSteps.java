@@ -18,6 +18,7 @@ import io.ringsim.probe.Probe;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRange;
+import io.ringsim.ring.movement.MissingData;
 import io.ringsim.ring.movement.Refusal;
 import io.ringsim.ring.movement.Transfer;
 import java.util.ArrayList;
@@ -38,6 +39,7 @@ final class RepairSteps {
     private final Repair request;
     private final List<String> failures = new ArrayList<>();
     private final SortedMap<NodeId, Integer> generations = new TreeMap<>();
+    private final List<MissingData> omitted = new ArrayList<>();
     private int mismatchedRanges;
     private int sequence;
 
@@ -88,7 +90,7 @@ final class RepairSteps {
         var done = request.options().isPreview()
                 ? "Repair preview completed: " + mismatchedRanges + " ranges differ"
                 : "Repair command finished: " + mismatchedRanges + " ranges differed";
-        return steps.completed(new Completed(List.of()), done);
+        return steps.completed(new Completed(List.of(), omitted), done);
     }
 
     /** Requests Merkle trees from the next group of replicas. After the last group, compares the trees. */
@@ -189,6 +191,12 @@ final class RepairSteps {
             RepairSession session,
             SortedMap<NodeId, Trees> treesByReplica,
             Function<RingKnowledge, Behavior<Command>> next) {
+        treesByReplica.forEach((replica, response) -> response.trees().forEach((table, trees) -> {
+            if (trees.isEmpty()) {
+                var reason = "it withholds " + table + " after a long absence; replace or accept the node";
+                omitted.add(new MissingData(replica, session.keyspace(), session.ranges(), reason));
+            }
+        }));
         var exchanges = new ArrayList<List<Transfer>>();
         var replicas = session.replicas();
         for (int i = 0; i < replicas.size(); i++) {
@@ -224,7 +232,12 @@ final class RepairSteps {
         }
         return awaiting(knowledge, pending, next, responses -> {
             var ranges = new KeyspaceRanges(session.keyspace(), session.ranges());
-            operation.owner().tell(new Operation.Filled(ranges, session.replicas(), session.replicas()));
+            var sources = new ArrayList<>(session.replicas());
+            omitted.stream()
+                    .filter(data -> data.keyspace().equals(session.keyspace()))
+                    .map(MissingData::replica)
+                    .forEach(sources::remove);
+            operation.owner().tell(new Operation.Filled(ranges, sources, sources));
             return next.apply(responses.knowledge());
         });
     }

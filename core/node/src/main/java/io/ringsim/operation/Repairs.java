@@ -73,6 +73,11 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
         INSTANCE
     }
 
+    /** Cancels the streams of all outstanding requests on their replicas, and forgets the requests. */
+    public enum Abort implements Command {
+        INSTANCE
+    }
+
     private record FromPeer(NodeId peer, RepairMessage message) implements Command {}
 
     private record ConnectionLost(NodeId peer) implements Command {}
@@ -130,6 +135,7 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
                 .onMessage(Resend.class, this::onResend)
                 .onMessage(FromPeer.class, from -> onMessage(from.peer(), from.message()))
                 .onMessageEquals(Abandon.INSTANCE, this::onAbandon)
+                .onMessageEquals(Abort.INSTANCE, this::onAbort)
                 .onMessage(Hashed.class, this::onHashed)
                 .onMessage(StreamEventReceived.class, moved -> onStreamEvent(moved.event()))
                 .onMessage(ConnectionLost.class, this::onConnectionLost)
@@ -141,6 +147,11 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
         pendingRequests.keySet().forEach(timers::cancel);
         pendingRequests.clear();
         return this;
+    }
+
+    private Behavior<Command> onAbort() {
+        pendingRequests.forEach((id, pending) -> send(pending.ask().replica(), new RepairMessage.Abort(id)));
+        return onAbandon();
     }
 
     private Behavior<Command> onSendRequest(SendRequest ask) {
@@ -182,6 +193,12 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
             send(peer, new RepairMessage.Failure(message.id(), "the node has restarted since its validation"));
         } else if (message instanceof RepairMessage.Sync sync) {
             exchange(peer, sync);
+        } else if (message instanceof RepairMessage.Abort) {
+            exchanges.forEach((plan, exchange) -> {
+                if (exchange.requester().equals(peer) && exchange.id() == message.id()) {
+                    setup.streamer().tell(new RangeStreamer.Cancel(plan, peer + " has cancelled its repair"));
+                }
+            });
         } else {
             onResponse((RepairMessage.Response) message);
         }

@@ -2,6 +2,7 @@ package io.ringsim.spi;
 
 import akka.actor.DeadLetterSuppression;
 import akka.actor.typed.ActorRef;
+import io.ringsim.data.Bytes;
 import io.ringsim.data.Mutation;
 import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
@@ -81,6 +82,11 @@ public interface LocalStore {
 
     /** The local result of a partition read, including tombstones that have not been purged. */
     record Rows(Partition partition) implements ReadOutcome {}
+
+    /** Returns the row of {@link #PAXOS} with the state of a table's incarnation. */
+    static Bytes paxosRow(TableId table) {
+        return Bytes.utf8(table.keyspace() + "." + table.uniqueName());
+    }
 
     /** Returns whether a table is one of the {@link #SYSTEM_TABLES}. */
     static boolean isSystemTable(TableId table) {

@@ -107,7 +107,7 @@ public interface Maintenance {
 
     sealed interface Validation permits Validated, Failed {}
 
-    /** The Merkle trees of each table, one per range. */
+    /** The Merkle trees of each table, one per range. A table that the node withholds has none. */
     record Validated(SortedMap<TableId, List<MerkleTree>> trees) implements Validation {
         public Validated {
             trees = Collections.unmodifiableSortedMap(new TreeMap<>(trees));

@@ -114,8 +114,13 @@ final class AdminOperations {
             case "leave" -> leave(response, force);
             case "cancel" -> {
                 var nodes = arguments.containsKey("node") ? List.of(node) : joiningNodes();
-                stream(response, noSteps -> cancelJoins(nodes));
+                if (Collections.disjoint(nodes, joiningNodes()) && cancelRepairs(nodes(arguments))) {
+                    outcome(response, Outcomes.json("completed", "the repair was cancelled"));
+                } else {
+                    stream(response, noSteps -> cancelJoins(nodes));
+                }
             }
+            case "accept" -> stream(response, host.node(node.value()).accept()::follow);
             case "resume" -> stream(response, host.node(node.value()).resumeJoin()::follow);
             case "flush" -> maintain(response, nodes(arguments), RingHost.MaintenanceTask.FLUSH);
             case "compact" -> maintain(response, nodes(arguments), RingHost.MaintenanceTask.COMPACT);
@@ -137,7 +142,7 @@ final class AdminOperations {
             response.sendText(
                     404,
                     "unknown operation " + operationName
-                            + "; use one of init, leave, cancel, resume, compact, snapshots, stop, "
+                            + "; use one of init, leave, cancel, resume, accept, compact, snapshots, stop, "
                             + String.join(", ", RequestForms.names()));
             return;
         }
@@ -273,12 +278,22 @@ final class AdminOperations {
                 .toList();
     }
 
+    /** Returns whether one of the nodes had a repair to cancel. */
+    private boolean cancelRepairs(List<NodeId> nodes) {
+        boolean hasCancelled = false;
+        for (var node : nodes) {
+            hasCancelled |= host.node(node.value()).cancelRepair().outcome().join() instanceof Operation.Completed;
+        }
+        return hasCancelled;
+    }
+
     /** Cancels the last node first, so that none of the others gets its turn in between. */
     private CompletableFuture<Operation.Outcome> cancelJoins(List<NodeId> nodes) {
         var lastFirst = new ArrayList<>(nodes);
         Collections.reverse(lastFirst);
         return nodes.isEmpty()
-                ? CompletableFuture.completedFuture(new Operation.Refused("no node of this host is joining"))
+                ? CompletableFuture.completedFuture(
+                        new Operation.Refused("no node of this host is joining or repairing"))
                 : inTurn(lastFirst, node -> host.node(node.value()).cancelJoin().outcome());
     }
 

@@ -28,7 +28,7 @@ public final class AdminParameters {
             of.apply(test.toString()).addAll(test.parameters());
         }
         all.put("init", new TreeSet<>());
-        List.of("cancel", "snapshots").forEach(name -> of.apply(name).add("node"));
+        List.of("accept", "cancel", "snapshots").forEach(name -> of.apply(name).add("node"));
         List.of("leave", "remove").forEach(name -> of.apply(name).add("force"));
         of.apply("load-snapshot").add("directory");
         return all;

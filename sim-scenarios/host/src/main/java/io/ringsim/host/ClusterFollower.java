@@ -216,7 +216,8 @@ final class ClusterFollower extends AbstractBehavior<ClusterFollower.Command> {
             isCancelled = false;
             info("starting the " + describe(operation.request()));
             var replyTo = context.messageAdapter(Operation.Outcome.class, OperationEnded::new);
-            host.tell(new RingHost.Operate(operation.request(), replyTo));
+            var command = new RingHost.Operate(operation.request(), replyTo);
+            host.tell(operation.request() instanceof Repair ? new HostActor.ScheduledRepair(command) : command);
         } else if (step instanceof FollowStep.Logged entry) {
             running = step;
             actor.tell(
@@ -231,7 +232,10 @@ final class ClusterFollower extends AbstractBehavior<ClusterFollower.Command> {
 
     private void cancel(String reason) {
         isCancelled = true;
-        if (node != null) {
+        if (node != null && running instanceof FollowStep.Operate operation && operation.request() instanceof Repair) {
+            // The repair may have yielded to an operation of the application, which must continue.
+            node.tell(new Node.CancelRepair(getContext().getSystem().ignoreRef()));
+        } else if (node != null) {
             node.tell(new Node.CancelOperation(reason));
         }
     }
@@ -243,7 +247,11 @@ final class ClusterFollower extends AbstractBehavior<ClusterFollower.Command> {
         running = null;
         var request = operation.request();
         if (request instanceof Repair) {
-            nextRepair = clock.instant().plus(repairs.delayAfter(outcome));
+            nextRepair = clock.instant()
+                    .plus(
+                            isCancelled && !(outcome instanceof Operation.Completed)
+                                    ? RepairSchedule.RETRY_DELAY
+                                    : repairs.delayAfter(outcome));
         }
         if (outcome instanceof Operation.Completed done) {
             logged.clear();

@@ -138,6 +138,18 @@ final class FoundingNodes {
                 : List.of();
     }
 
+    /** Returns the saved tables that have other replicas. A sole replica cannot miss a deletion. */
+    List<TableMetadata> replicatedTables(NodeId node) throws IOException {
+        var schema = records(node).read().metadata().schema();
+        return savedTables(node).stream()
+                .filter(table -> schema.flatMap(
+                                saved -> saved.keyspace(table.id().keyspace()))
+                        .filter(definition ->
+                                definition.keyspace().replication().replicationFactor() == 1)
+                        .isEmpty())
+                .toList();
+    }
+
     boolean isMember(NodeId node) throws IOException {
         return records(node).read().isMember();
     }

@@ -12,6 +12,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import io.ringsim.cql.server.CqlServer;
+import io.ringsim.data.TableId;
 import io.ringsim.gossip.cluster.ClusterLayer;
 import io.ringsim.gossip.cluster.ClusterLayerSettings;
 import io.ringsim.host.RingHost.AwaitNode;
@@ -39,7 +40,10 @@ import io.ringsim.host.cluster.ClusterFormation;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.node.NodeSettings;
+import io.ringsim.operation.Decommission;
+import io.ringsim.operation.Move;
 import io.ringsim.operation.Operation;
+import io.ringsim.operation.Repair;
 import io.ringsim.operation.Request;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
@@ -54,6 +58,7 @@ import io.ringsim.storage.disk.Inventory;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -61,6 +66,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -94,6 +100,15 @@ final class HostActor extends AbstractBehavior<Command> {
     record Run(
             Predicate<Request> isOwn, Function<ActorRef<Operation.Outcome>, Command> command, RingOperation operation)
             implements Internal {}
+
+    /** See {@link RingNode#accept}. */
+    record Accept(NodeId node, ActorRef<? super Operation.Outcome> replyTo) implements Internal {}
+
+    /** Runs the repair of a {@link RepairSchedule}, which yields to all other operations. */
+    record ScheduledRepair(Operate operate) implements Internal {}
+
+    /** See {@link RingNode#cancelRepair}. */
+    record CancelRepair(NodeId node, ActorRef<? super Operation.Outcome> replyTo) implements Internal {}
 
     private record DirectoriesChecked(Optional<String> refusal) implements Internal {}
 
@@ -130,7 +145,7 @@ final class HostActor extends AbstractBehavior<Command> {
     private final FoundingNodes founders;
     private final HostDisks disks;
     private final DirectoryKeeper directories;
-    private final LongAbsence absence;
+    private final SortedMap<NodeId, LongAbsence> absences = new ConcurrentSkipListMap<>();
     private final NodeHooks hooks;
     private final Optional<ActorRef<HostSupervisor.Control>> supervisor;
     private final HostedNodes nodes;
@@ -185,14 +200,14 @@ final class HostActor extends AbstractBehavior<Command> {
         this.directories = new DirectoryKeeper(settings, disks, system);
         directories.syncCommitLogs();
         directories.forgetIfAccepted();
-        this.absence = new LongAbsence(system);
         this.hooks = parts.nodes();
         this.starts = new NodeStartup(settings, disks, system);
         this.layer = ClusterLayer.create(
                 context,
                 ClusterLayerSettings.defaults().withRole(settings.role().orElse("")));
         this.links = HostLinks.open(system, settings, layer.hosts());
-        this.wiring = new HostWiring(settings, parts, layer, links);
+        this.wiring = new HostWiring(
+                settings, parts, layer, links, node -> absenceOf(node).withheld());
         this.nodes = new HostedNodes(starts.nodes(), supervisor.isPresent());
         this.readiness = context.spawn(
                 ReadinessLogger.create(context.getSelf(), settings, disks, supervisor.isPresent(), layer.hosts()),
@@ -242,8 +257,11 @@ final class HostActor extends AbstractBehavior<Command> {
                 .onMessage(CancelJoin.class, this::onCancelJoin)
                 .onMessage(CancellationEnded.class, this::onCancellationEnded)
                 .onMessage(ResumeJoin.class, this::onResumeJoin)
+                .onMessage(Accept.class, this::onAccept)
                 .onMessage(Run.class, this::onRun)
                 .onMessage(Operate.class, this::onOperate)
+                .onMessage(ScheduledRepair.class, repair -> operate(repair.operate(), true))
+                .onMessage(CancelRepair.class, this::onCancelRepair)
                 .onMessage(ForceRemoval.class, this::onForceRemoval)
                 .onMessage(Leave.class, this::onLeave)
                 .onMessage(LeaveEnded.class, this::onLeaveEnded)
@@ -316,8 +334,8 @@ final class HostActor extends AbstractBehavior<Command> {
         } else if (progress instanceof ClusterFormation.Rejoin) {
             supervisor.orElseThrow().tell(HostSupervisor.Signal.REJOIN);
         } else if (progress instanceof ClusterFormation.Absent absent) {
-            absence.onAbsence(absent.time());
-            nodes.states().forEach(this::warnOfAbsence);
+            starts.nodes().forEach(node -> absenceOf(node).onAbsence(absent));
+            nodes.states().forEach(state -> absenceOf(state.node()).onState(state));
             return this;
         } else if (phase != Phase.WAITING) {
             return this;
@@ -363,6 +381,7 @@ final class HostActor extends AbstractBehavior<Command> {
                 awaitingDirectories.add(node);
             }
         } else if (phase == Phase.RUNNING) {
+            absences.values().forEach(LongAbsence::saveChanges);
             List.copyOf(awaitingDirectories).stream()
                     .filter(node -> nodes.actor(node).isEmpty())
                     .forEach(this::start);
@@ -382,7 +401,7 @@ final class HostActor extends AbstractBehavior<Command> {
                                 "{} is no longer a member of the ring, so it has deleted its data and joins as a new node",
                                 node);
             }
-            absence.checkStart(founders.savedTables(node));
+            absenceOf(node).checkStart();
             Inventory.create(disks.of(node).disk());
             var founding = founders.beforeStartOf(node);
             if (supervisor.isPresent() && formation.isPresent() && !founders.isMember(node)) {
@@ -417,7 +436,7 @@ final class HostActor extends AbstractBehavior<Command> {
     private Behavior<Command> onNodeState(Node.State state) {
 
         nodes.observe(state);
-        warnOfAbsence(state);
+        absenceOf(state.node()).onState(state);
         wiring.onLiveness(nodes.up());
         nodes.actor(state.node())
                 .ifPresent(actor -> follower.ifPresent(each -> each.tell(new ClusterFollower.Observed(actor, state))));
@@ -439,13 +458,39 @@ final class HostActor extends AbstractBehavior<Command> {
         return this;
     }
 
-    private void warnOfAbsence(Node.State state) {
-        if (absence.wasAbsent() && state.record().isMember()) {
-            absence.warning(state.schema().metadata()).ifPresent(getContext().getLog()::warn);
+    private LongAbsence absenceOf(NodeId node) {
+        return absences.computeIfAbsent(
+                node, any -> new LongAbsence(node, disks, founders, getContext().getSystem()));
+    }
+
+    private Behavior<Command> onAccept(Accept command) {
+        var node = command.node();
+        if (phase != Phase.RUNNING) {
+            return refuse(command.replyTo(), "this host is " + phase);
+        } else if (!nodes.has(node)) {
+            return refuse(command.replyTo(), nodes.unavailableReason(node));
+        } else if (absenceOf(node).tables().isEmpty()) {
+            return refuse(command.replyTo(), node + " has no long absence to accept");
         }
-        if (state.mode() == Mode.NORMAL) {
-            absence.end();
+        try {
+            absenceOf(node).accept();
+        } catch (IOException failed) {
+            return refuse(command.replyTo(), "cannot write to the data directory: " + failed.getMessage());
         }
+        formation.ifPresent(actor -> actor.tell(ClusterFormation.AcceptAbsence.INSTANCE));
+        if (nodes.actor(node).isEmpty()) {
+            start(node);
+        }
+        return awaitStart(node, command.replyTo());
+    }
+
+    /** The store would reject the streams too, but a failed decommission leaves the node LEAVING. */
+    private Optional<String> withholdingReason(Collection<NodeId> sources) {
+        return sources.stream()
+                .filter(node -> !absenceOf(node).withheld().isEmpty())
+                .findFirst()
+                .map(node -> node + " cannot hand over its ranges: "
+                        + absenceOf(node).problem().orElseThrow());
     }
 
     private void joinOnceAllLoaded() {
@@ -534,8 +579,18 @@ final class HostActor extends AbstractBehavior<Command> {
 
     private Behavior<Command> onGetState(GetState command) {
         var metrics = wiring.metrics(
-                streams.metrics(), listeners.map(CqlListeners::clients).orElseGet(TreeMap::new), absence.tables());
-        var all = nodes.all(StoreProblems.of(metrics.stores(), settings, disks));
+                streams.metrics(),
+                listeners.map(CqlListeners::clients).orElseGet(TreeMap::new),
+                absences.values().stream()
+                        .flatMap(absence -> absence.tables().stream())
+                        .map(TableId::named)
+                        .distinct()
+                        .toList());
+        var all = nodes.all(StoreProblems.of(metrics.stores(), settings, disks)).stream()
+                .map(node -> node.running()
+                        ? node.and(absenceOf(node.node()).problem().orElse(""))
+                        : node)
+                .toList();
         command.replyTo().tell(new State(phase, all, layer.endpoints(), streams.netstats(), metrics));
         return this;
     }
@@ -678,7 +733,20 @@ final class HostActor extends AbstractBehavior<Command> {
         return this;
     }
 
+    private Behavior<Command> onCancelRepair(CancelRepair command) {
+        var actor = nodes.actor(command.node());
+        if (actor.isEmpty()) {
+            return refuse(command.replyTo(), nodes.unavailableReason(command.node()));
+        }
+        getContext().spawnAnonymous(operating(actor.get(), command.replyTo(), Node.CancelRepair::new));
+        return this;
+    }
+
     private Behavior<Command> onOperate(Operate command) {
+        return operate(command, false);
+    }
+
+    private Behavior<Command> operate(Operate command, boolean isScheduled) {
         var request = command.request();
         if (nodes.isCancelling(request.node())) {
             return refuse(command.replyTo(), "the join of " + request.node() + " is being cancelled");
@@ -691,17 +759,28 @@ final class HostActor extends AbstractBehavior<Command> {
                             ? "no other node of this host is a member of the ring"
                             : nodes.unavailableReason(request.node()));
         }
-        getContext().spawnAnonymous(operating(executor.get(), command));
+        boolean handsOver = request instanceof Decommission || request instanceof Move;
+        var refusal = withholdingReason(handsOver ? List.of(request.node()) : List.of());
+        if (refusal.isPresent()) {
+            return refuse(command.replyTo(), refusal.get());
+        }
+        getContext().spawnAnonymous(operating(executor.get(), command.replyTo(), replyTo -> {
+            var operate = new Node.Operate(request, replyTo);
+            return request instanceof Repair ? new Node.RunRepair(operate, isScheduled) : operate;
+        }));
         return this;
     }
 
     /** Runs an operation on a node. The caller receives an outcome even if the node stops first. */
-    private static Behavior<Operation.Outcome> operating(ActorRef<Node.Command> node, Operate command) {
+    private static Behavior<Operation.Outcome> operating(
+            ActorRef<Node.Command> node,
+            ActorRef<? super Operation.Outcome> replyTo,
+            Function<ActorRef<Operation.Outcome>, Node.Command> command) {
         return Behaviors.setup(context -> {
             context.watchWith(node, new Operation.Failed(node.path().name() + " stopped", List.of()));
-            node.tell(new Node.Operate(command.request(), context.getSelf()));
+            node.tell(command.apply(context.getSelf()));
             return Behaviors.receiveMessage(outcome -> {
-                command.replyTo().tell(outcome);
+                replyTo.tell(outcome);
                 return Behaviors.stopped();
             });
         });
@@ -732,7 +811,7 @@ final class HostActor extends AbstractBehavior<Command> {
         if (isLeaving) {
             return Optional.of("this host is already leaving");
         }
-        return nodes.firstUnavailableReason();
+        return nodes.firstUnavailableReason().or(() -> withholdingReason(nodes.running()));
     }
 
     private Behavior<Command> onLeaveEnded(LeaveEnded ended) {

@@ -344,7 +344,7 @@ public final class HostKeys {
         checkKeys(ROOT, keys.root(), KNOWN.root());
         checkMode();
         read(RepairSchedule.KEY, Optional.empty(), RepairSchedule::of, "use a duration of 1s or more, such as 1d");
-        read(LongAbsence.KEY, false, LongAbsence::isRefused, "use warn or refuse");
+        read(LongAbsence.KEY, LongAbsence.Policy.WITHHOLD, LongAbsence::policy, "use withhold, refuse or warn");
         var configured = text("name");
         var name = configured.isEmpty() ? application.map(HostKeys::defaultName).orElse("") : configured;
         boolean isName = isName(name);

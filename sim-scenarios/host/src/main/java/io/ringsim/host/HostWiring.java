@@ -28,6 +28,7 @@ import io.ringsim.spi.Membership;
 import io.ringsim.spi.RangeStreamer;
 import io.ringsim.spi.StartupLog;
 import io.ringsim.storage.Storage;
+import io.ringsim.storage.WithheldTables;
 import io.ringsim.storage.engine.EngineSettings;
 import io.ringsim.storage.engine.StorageEngine;
 import io.ringsim.storage.sstable.SSTableWriter;
@@ -43,6 +44,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Creates the subsystems of a host's nodes. Thread-safe, because each node calls it from its own actor. */
@@ -57,10 +59,17 @@ final class HostWiring implements Subsystems {
     private final SortedMap<NodeId, Supplier<Node.State>> states = new ConcurrentSkipListMap<>();
     private final SortedMap<NodeId, Launch> launches = new ConcurrentSkipListMap<>();
     private final Set<ActorRef<? super SessionMessage>> sessionWatchers = new CopyOnWriteArraySet<>();
+    private final Function<NodeId, List<TableId>> withheld;
     private final Network network;
     private final RingChangeLog changes;
 
-    HostWiring(HostSettings settings, HostParts parts, ClusterLayer layer, HostLinks links) {
+    HostWiring(
+            HostSettings settings,
+            HostParts parts,
+            ClusterLayer layer,
+            HostLinks links,
+            Function<NodeId, List<TableId>> withheld) {
+        this.withheld = withheld;
         this.settings = settings;
         this.parts = parts;
         this.layer = layer;
@@ -150,7 +159,8 @@ final class HostWiring implements Subsystems {
                         engine.autoSnapshot().ttl(), settings.warnings().freeBytes())),
                 new SSTableWriter.Options(blocking::execute, false),
                 schema -> DescribeExecution.script(schema, settings.ring().partitioner()),
-                opened -> engines.put(self, opened));
+                opened -> engines.put(self, opened),
+                new WithheldTables(() -> withheld.apply(self)));
     }
 
     private HostDisks.NodeDisk diskOf(NodeId node) {

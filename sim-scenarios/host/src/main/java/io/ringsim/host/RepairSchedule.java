@@ -4,6 +4,8 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
+import io.ringsim.data.Amounts;
+import io.ringsim.node.Node;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.Repair;
 import io.ringsim.ring.NodeId;
@@ -20,7 +22,7 @@ record RepairSchedule(Duration interval) {
     /** The schedule of a ring that follows its cluster, unless it sets another. */
     static final RepairSchedule DAILY = new RepairSchedule(Duration.ofDays(1));
 
-    private static final Duration RETRY_DELAY = Duration.ofMinutes(1);
+    static final Duration RETRY_DELAY = Duration.ofMinutes(1);
 
     private record Event(Optional<Operation.Outcome> outcome) {
         static final Event DUE = new Event(Optional.empty());
@@ -51,7 +53,9 @@ record RepairSchedule(Duration interval) {
     }
 
     Duration delayAfter(Operation.Outcome outcome) {
-        return outcome instanceof Operation.Completed ? interval : RETRY_DELAY;
+        return outcome instanceof Operation.Completed || outcome.equals(Node.CancelRepair.OUTCOME)
+                ? interval
+                : RETRY_DELAY;
     }
 
     /** Returns an actor that keeps this schedule for one node. A {@link ClusterFollower} does that itself, between its other operations. */
@@ -64,15 +68,26 @@ record RepairSchedule(Duration interval) {
             var replyTo = context.messageAdapter(Operation.Outcome.class, ended -> new Event(Optional.of(ended)));
             return Behaviors.receiveMessage(event -> {
                 if (event.outcome().isEmpty()) {
-                    host.tell(new RingHost.Operate(request(node), replyTo));
+                    host.tell(new HostActor.ScheduledRepair(new RingHost.Operate(request(node), replyTo)));
                     return Behaviors.same();
                 }
                 var outcome = event.outcome().get();
-                if (outcome instanceof Operation.Completed) {
+                if (outcome instanceof Operation.Completed completed
+                        && !completed.missing().isEmpty()) {
+                    context.getLog()
+                            .warn(
+                                    "the scheduled repair of {} is incomplete: {}",
+                                    node,
+                                    completed.missing().get(0));
+                } else if (outcome instanceof Operation.Completed) {
                     context.getLog().info("the scheduled repair of {} has completed", node);
                 } else {
                     context.getLog()
-                            .warn("the scheduled repair of {} is repeated in a minute: {}", node, outcome.reason());
+                            .warn(
+                                    "the scheduled repair of {} is repeated in {}: {}",
+                                    node,
+                                    Amounts.duration(delayAfter(outcome)),
+                                    outcome.reason());
                 }
                 timers.startSingleTimer(Event.DUE, delayAfter(outcome));
                 return Behaviors.same();

@@ -55,6 +55,11 @@ public final class RingNode {
         return host.operate(new Repair(node, RepairOptions.ALL));
     }
 
+    /** Cancels the manual or scheduled repair that the node coordinates, including its streams. Refused if there is none. */
+    public RingOperation cancelRepair() {
+        return host.run(request -> false, replyTo -> new HostActor.CancelRepair(node, replyTo));
+    }
+
     /** Deletes the data of the ranges that the node no longer replicates ({@code nodetool cleanup}). */
     public RingOperation cleanup() {
         return host.operate(new Cleanup(node));
@@ -117,6 +122,14 @@ public final class RingNode {
     @API(status = API.Status.INTERNAL)
     public RingOperation resumeJoin() {
         return host.run(request -> request.node().equals(node), replyTo -> new RingHost.ResumeJoin(node, replyTo));
+    }
+
+    /**
+     * Accepts a node that was away for longer than {@code gc_grace_seconds}, and starts it if it is not running. The node serves and
+     * streams the affected tables again, so rows that were deleted meanwhile can return. Refused if no table is affected.
+     */
+    public RingOperation accept() {
+        return host.run(request -> false, replyTo -> new HostActor.Accept(node, replyTo));
     }
 
     /** Flushes and stops the node, which remains a member of the ring. */

@@ -33,9 +33,13 @@ public final class HostConfigs {
                 seeds.stream().map(seed -> HostConfig.quoted(seed + ":25520")).collect(Collectors.joining(", ")),
                 CQL_PORT,
                 STREAM_PORT));
+        // The stores of a scenario withhold no table, so that its checks show the rows that return.
+        var defaults = ConfigFactory.parseString("ringsim.host.long-absence = warn");
         return HostConfig.of(
                 Path.of("ring.host_config"),
-                own.withFallback(SIMULATED).withFallback(ConfigFactory.parseString(extra)),
+                own.withFallback(SIMULATED)
+                        .withFallback(ConfigFactory.parseString(extra))
+                        .withFallback(defaults),
                 () -> LibraryConfig.DEFAULTS);
     }
 }

@@ -199,6 +199,35 @@ class ReturningHostsTest {
         assertThat(pastGcGrace(1)).isEmpty();
     }
 
+    @Tag("full")
+    @Test
+    void aHostThatRanAloneDoesNotLockOutTheOthers() {
+        start("long-absence = refuse");
+        hosts.runFor(GC_GRACE);
+        List.of(2, 3).forEach(hosts::crash);
+        restartPeer(1);
+        hosts.runFor(MINUTE);
+
+        hosts.start(2);
+        restart();
+
+        assertThat(ALL).allSatisfy(host -> assertThat(pastGcGrace(host)).isEmpty());
+    }
+
+    @Tag("full")
+    @Test
+    void aPauseIsAnAbsenceThatOutlivesACrashOfAllHosts() {
+        start("");
+        hosts.simulation().pause(hosts.system(3), MINUTE);
+        hosts.runFor(MINUTE.plusSeconds(30));
+
+        ALL.forEach(hosts::crash);
+        ALL.forEach(hosts::start);
+
+        assertThat(hosts.awaitOneCluster(MINUTES)).isTrue();
+        assertThat(ALL).filteredOn(host -> !pastGcGrace(host).isEmpty()).containsExactly(3);
+    }
+
     private void restartPeer(int host) {
         hosts.stop(host);
         hosts.start(host);
@@ -216,7 +245,7 @@ class ReturningHostsTest {
 
         assertThat(hosts.awaitServing(List.of(3), MINUTE)).isFalse();
         assertThat(hosts.state(3).orElseThrow().nodes().get(0).problem().orElseThrow())
-                .contains("exceeds gc_grace_seconds of [shop.orders]", "long-absence = warn");
+                .contains("exceeds gc_grace_seconds of [shop.orders]", "long-absence = withhold");
     }
 
     @Tag("full")

@@ -24,6 +24,7 @@ import io.ringsim.network.remote.Hosts;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Operation;
+import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
 import io.ringsim.runtime.Clock;
 import io.ringsim.spi.BlockingIo;
@@ -31,6 +32,8 @@ import io.ringsim.storage.disk.Disk;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -64,6 +67,7 @@ public final class ClusterFormation {
     /** The messages that the actor accepts. Other hosts keep greeting a host that has stopped. */
     public sealed interface Command extends DeadLetterSuppression
             permits Init,
+                    AcceptAbsence,
                     Stop,
                     HostGreeting,
                     Contacted,
@@ -78,6 +82,11 @@ public final class ClusterFormation {
 
     /** Founds a ring with all hosts without one that have met, whatever their number. */
     public record Init(ActorRef<? super Operation.Outcome> replyTo) implements Command {}
+
+    /** Makes the peers forget the absences of this host so far. */
+    public enum AcceptAbsence implements Command {
+        INSTANCE
+    }
 
     /** Stops the actor, which is not a child of its host. */
     public enum Stop implements Command {
@@ -113,8 +122,20 @@ public final class ClusterFormation {
         INSTANCE
     }
 
-    /** Another host has run for this long without this one. */
-    public record Absent(Duration time) implements Progress {}
+    /**
+     * The time for which another host has run without this one.
+     *
+     * @param withHalf the part of the time in which at least half of the ring's hosts ran together. Only that part locks a host out
+     */
+    public record Absent(Duration time, Duration withHalf) implements Progress {
+        public static final Absent NONE = new Absent(Duration.ZERO, Duration.ZERO);
+
+        /** Returns the longer times of both reports. */
+        public Absent max(Absent other) {
+            return new Absent(
+                    Collections.max(List.of(time, other.time)), Collections.max(List.of(withHalf, other.withHalf)));
+        }
+    }
 
     /** The reason why a host cannot continue. */
     public sealed interface Exit extends Progress, CoordinatedShutdown.Reason {}
@@ -160,6 +181,7 @@ public final class ClusterFormation {
     private final Clock clock;
     private final ActorRef<Progress> host;
     private final FormationPeers peers;
+    private final Hosts hosts;
     private final RingFounder founder;
     private final UnreachableHosts unreachable;
     private final FormationConflicts conflicts;
@@ -205,6 +227,7 @@ public final class ClusterFormation {
         this.clock = Clock.of(context.getSystem());
         this.host = host;
         this.peers = peers;
+        this.hosts = hosts;
         this.founder = peers.founder();
         this.unreachable = new UnreachableHosts(context.getSystem(), hosts, context.getLog());
         this.conflicts = new FormationConflicts(context, peers, host);
@@ -269,6 +292,7 @@ public final class ClusterFormation {
                 .onMessage(HostGreeting.class, this::hasNoPeerAddress, ignored -> Behaviors.same())
                 .onMessage(RingSeen.class, seen -> state.apply(new Nodes(seen, nodes.isServing())))
                 .onMessage(NodeEvent.class, seen -> onNodeEvent(seen.event(), nodes, state))
+                .onMessageEquals(AcceptAbsence.INSTANCE, () -> onAcceptAbsence(nodes))
                 .onMessage(Init.class, init -> onInit(init, nodes))
                 .onMessage(Contacted.class, contacted -> onContacted(contacted, nodes))
                 .onMessage(Misaddressed.class, request -> onMisaddressed(request, nodes))
@@ -288,13 +312,13 @@ public final class ClusterFormation {
         peers.expire(clock.now());
         savePeers(nodes, founder.offer());
         checkAndGreet(nodes, true);
-        if (nodes.ring().view().isPresent() && countTick()) {
+        if (nodes.ring().view().isPresent() && countTick(nodes.ring().view().get())) {
             announceRunTime(nodes);
         }
         return Behaviors.same();
     }
 
-    private boolean countTick() {
+    private boolean countTick(RingView view) {
         var detector = akka.cluster.Cluster.get(context.getSystem()).failureDetector();
         var reachable = new ArrayList<String>();
         for (var member : peers.cluster().state().getMembers()) {
@@ -302,7 +326,30 @@ public final class ClusterFormation {
                 reachable.add(HostGreeting.nameOf(member.uniqueAddress()));
             }
         }
-        return peers.runTimes().tick(reachable);
+        return peers.runTimes()
+                .tick(
+                        reachable,
+                        view.ring().nodes().stream()
+                                .map(this::hostOf)
+                                .distinct()
+                                .count());
+    }
+
+    /** The address of a host that has been down since this one started is unknown, but its nodes are named after it. */
+    private String hostOf(NodeId node) {
+        return hosts.hostOf(node)
+                .map(SeedList::addressOf)
+                .orElseGet(() -> node.value().replaceFirst("-\\d+$", ""));
+    }
+
+    private Behavior<Command> onAcceptAbsence(Nodes nodes) {
+        try {
+            peers.runTimes().renew();
+            announceRunTime(nodes);
+        } catch (IOException failed) {
+            report(ClusterEntry.cannotWrite(failed));
+        }
+        return Behaviors.same();
     }
 
     /** A host that is refused must not advance its counter, or its next start could pass. */
@@ -427,20 +474,26 @@ public final class ClusterFormation {
         if (refusal.isEmpty()) {
             peers.heard().add(theirs, clock.now());
             conflicts.compareWith(theirs, own);
-            compareRunTimes(theirs);
+            compareRunTimes(theirs, nodes);
         } else if (peers.heard().refuse(theirs.from(), refusal.get(), clock.now())) {
             context.getLog().error("refusing a host: {}", refusal.get());
         }
         return refusal.isEmpty();
     }
 
-    private void compareRunTimes(HostGreeting theirs) {
+    private void compareRunTimes(HostGreeting theirs, Nodes nodes) {
         if (theirs.standing() == Standing.SERVING && !theirs.excludes(founder.ring())) {
-            theirs.process().ifPresent(process -> peers.runTimes().onServing(process, theirs.runTimes()));
+            theirs.process().ifPresent(process -> {
+                // A process that was paused does not ask for a report, as one that starts does.
+                if (theirs.isAnswer() && peers.runTimes().isReturning(process, theirs.runTimes())) {
+                    greet(theirs.from(), true, "", nodes);
+                }
+                peers.runTimes().onServing(process, theirs.runTimes());
+            });
         }
         var absence = peers.runTimes().absence(theirs.runTimes());
-        if (!absence.isZero()) {
-            host.tell(new Absent(absence));
+        if (!absence.equals(Absent.NONE)) {
+            host.tell(absence);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.ringsim.host.cluster;
 
+import io.ringsim.host.cluster.ClusterFormation.Absent;
+import io.ringsim.runtime.Randomness;
 import io.ringsim.storage.disk.Disk;
 import java.io.IOException;
 import java.time.Duration;
@@ -9,6 +11,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
@@ -33,7 +36,7 @@ public final class RunTimes {
     /** The counter that no directory reaches, for one whose host has since served from another directory. */
     private static final long SUPERSEDED = 999_999_999_999L;
 
-    private static final Pattern LINE = Pattern.compile("(\\w+) (\\S+) (\\d{1,18}) (\\d{1,18})");
+    private static final Pattern LINE = Pattern.compile("(\\w+) (\\S+) (\\d{1,18}) (\\d{1,18})(?: (\\d{1,18}))?");
 
     /**
      * The part of a greeting with the counters.
@@ -43,13 +46,21 @@ public final class RunTimes {
      * @param recipientId the id to which the next two components apply; empty if the sender does not know the recipient
      * @param recipientSaved the highest counter that the recipient has announced
      * @param withoutRecipient the ticks that the sender has run since the recipient last served beside it
+     * @param withHalf those of these ticks in which the sender reached at least half of the ring's hosts, itself included
      */
-    record Report(String id, String host, long saved, String recipientId, long recipientSaved, long withoutRecipient) {
-        static final Report NONE = new Report("", "", 0, "", 0, 0);
+    record Report(
+            String id,
+            String host,
+            long saved,
+            String recipientId,
+            long recipientSaved,
+            long withoutRecipient,
+            long withHalf) {
+        static final Report NONE = new Report("", "", 0, "", 0, 0, 0);
     }
 
-    /** A peer's highest counter, and this host's counter when it last reached that peer. */
-    private record Peer(String host, long saved, long seenAt) {}
+    /** A peer's highest counter, this host's counter when it last reached that peer, and {@link Report#withHalf}. */
+    private record Peer(String host, long saved, long seenAt, long withHalf) {}
 
     /** A peer's directory id, and this host's counter when it was announced. */
     private record Announcement(String id, long at) {}
@@ -82,7 +93,11 @@ public final class RunTimes {
             } else if (line.matches()) {
                 peers.put(
                         line.group(1),
-                        new Peer(line.group(2), Long.parseLong(line.group(3)), Long.parseLong(line.group(4))));
+                        new Peer(
+                                line.group(2),
+                                Long.parseLong(line.group(3)),
+                                Long.parseLong(line.group(4)),
+                                line.group(5) == null ? 0 : Long.parseLong(line.group(5))));
             }
         }
         this.ticks = saved;
@@ -94,24 +109,45 @@ public final class RunTimes {
         disk.syncDirectory("");
     }
 
+    /** Changes the id, so that no peer reports an earlier absence again, not even one that is down now. */
+    void renew() throws IOException {
+        var former = id;
+        id = Long.toHexString(Randomness.of(ticks).fork(former).nextLong());
+        try {
+            save();
+        } catch (IOException failed) {
+            id = former; // An id that is announced but not saved would make the directory an old copy.
+            throw failed;
+        }
+    }
+
+    /** Returns whether a process that has been silent serves again. The next tick ends its absence. */
+    boolean isReturning(String process, Report theirs) {
+        var peer = peers.get(theirs.id());
+        return peer != null
+                && !serving.containsKey(process)
+                && theirs.saved() >= peer.saved()
+                && ticks - peer.seenAt() > SAVE_INTERVAL;
+    }
+
     /** Returns the report for the host with a directory id, which is empty if it is unknown. */
     Report reportFor(String theirId) {
         var peer = peers.get(theirId);
         return peer == null
-                ? new Report(id, host, saved, "", 0, 0)
-                : new Report(id, host, saved, theirId, peer.saved(), ticks - peer.seenAt());
+                ? new Report(id, host, saved, "", 0, 0, 0)
+                : new Report(id, host, saved, theirId, peer.saved(), ticks - peer.seenAt(), peer.withHalf());
     }
 
     /** Records the counter of a host that serves. Only such a host can acknowledge writes. */
     void onServing(String process, Report theirs) {
-        var known = peers.getOrDefault(theirs.id(), new Peer(theirs.host(), 0, ticks));
+        var known = peers.getOrDefault(theirs.id(), new Peer(theirs.host(), 0, ticks, 0));
         if (theirs.id().isEmpty() || theirs.saved() < known.saved()) {
             return; // An old copy that has started alone must not supersede its successor.
         }
         peers.replaceAll((other, peer) -> peer.host().equals(theirs.host()) && !other.equals(theirs.id())
-                ? new Peer(peer.host(), SUPERSEDED, peer.seenAt())
+                ? new Peer(peer.host(), SUPERSEDED, peer.seenAt(), peer.withHalf())
                 : peer);
-        peers.put(theirs.id(), new Peer(theirs.host(), theirs.saved(), known.seenAt()));
+        peers.put(theirs.id(), new Peer(theirs.host(), theirs.saved(), known.seenAt(), known.withHalf()));
         serving.put(process, new Announcement(theirs.id(), ticks));
         if (peers.size() > PEERS_MAX) {
             peers.remove(Collections.min(
@@ -130,9 +166,9 @@ public final class RunTimes {
      * Returns for how long the sender of a report has run while this host did not. A partition is no absence: each side would
      * blame itself. The tick in progress does not count.
      */
-    Duration absence(Report theirs) {
+    Absent absence(Report theirs) {
         if (!theirs.recipientId().equals(id)) {
-            return Duration.ZERO;
+            return Absent.NONE;
         }
         var peer = peers.get(theirs.id());
         long withoutSender = peer == null ? 0 : ticks - peer.seenAt();
@@ -141,26 +177,38 @@ public final class RunTimes {
         }
         withoutSender += endedGaps.getOrDefault(theirs.id(), 0L);
         long missed = Math.min(theirs.withoutRecipient(), SUPERSEDED) - withoutSender - 1;
-        return ClusterFormation.INTERVAL.multipliedBy(Math.max(0, missed));
+        return new Absent(duration(missed), duration(Math.min(missed, theirs.withHalf())));
+    }
+
+    private static Duration duration(long ticks) {
+        return ClusterFormation.INTERVAL.multipliedBy(Math.max(0, ticks));
     }
 
     /**
      * Counts one tick of a host that serves.
      *
      * @param reachable the processes in the cluster that this host reaches
+     * @param hosts the number of hosts in the ring
      * @return whether the counter is due to be saved and announced
      */
-    boolean tick(Collection<String> reachable) {
+    boolean tick(Collection<String> reachable, long hosts) {
         ticks++;
         // An application stays in its cluster after its host has stopped.
         serving.values().removeIf(last -> ticks - last.at() > 2 * SAVE_INTERVAL);
+        var reached = new TreeSet<String>();
         for (var process : reachable) {
             var last = serving.get(process);
             var peer = last == null ? null : peers.get(last.id());
             if (last != null && peer != null) {
                 endedGaps.merge(last.id(), ticks - peer.seenAt() - 1, Long::sum);
-                peers.put(last.id(), new Peer(peer.host(), peer.saved(), ticks));
+                peers.put(last.id(), new Peer(peer.host(), peer.saved(), ticks, 0));
+                reached.add(last.id());
             }
+        }
+        if (2L * (reached.size() + 1) >= hosts) {
+            peers.replaceAll((other, peer) -> reached.contains(other)
+                    ? peer
+                    : new Peer(peer.host(), peer.saved(), peer.seenAt(), peer.withHalf() + 1));
         }
         endedGaps.keySet().retainAll(peers.keySet());
         return ticks % SAVE_INTERVAL == 0;
@@ -171,7 +219,8 @@ public final class RunTimes {
         ticks = Math.max(ticks, saved + 1);
         var lines = new ArrayList<String>();
         lines.add(id + " " + host + " " + ticks + " 0");
-        peers.forEach((other, peer) -> lines.add(other + " " + peer.host() + " " + peer.saved() + " " + peer.seenAt()));
+        peers.forEach((other, peer) -> lines.add(
+                other + " " + peer.host() + " " + peer.saved() + " " + peer.seenAt() + " " + peer.withHalf()));
         file.write(lines);
         saved = ticks;
     }

@@ -38,9 +38,9 @@ class RunTimesTest {
         witness.onServing("p1", embedded.reportFor(""));
 
         for (int second = 0; second < 100; second++) {
-            witness.tick(List.of("p1"));
+            witness.tick(List.of("p1"), 2);
         }
 
-        assertThat(embedded.absence(witness.reportFor("a"))).isGreaterThan(Duration.ofSeconds(70));
+        assertThat(embedded.absence(witness.reportFor("a")).withHalf()).isGreaterThan(Duration.ofSeconds(70));
     }
 }
