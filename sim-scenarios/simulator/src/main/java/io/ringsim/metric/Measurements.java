@@ -15,6 +15,7 @@ import java.util.TreeMap;
  *
  * @param table the metrics of the run
  * @param requests the requests of each workload, and those of the timeline's statements, in the order of their ends
+ * @param changes the period of each operation, and of each step that is not a wait
  * @param extension the time that was added after the timeline to measure declared traffic, if any; no duration includes it
  * @param steps the steps that have started; a running step ends now
  */
@@ -23,7 +24,7 @@ public record Measurements(
         Duration now,
         List<List<MeasuredRequest>> requests,
         DeclaredRequests declared,
-        Map<Phase, Period> phases,
+        List<Period> changes,
         List<Period> extension,
         List<? extends StepTimes> steps,
         List<Operation> operations,
@@ -51,6 +52,11 @@ public record Measurements(
         return Period.fromStart(now);
     }
 
+    /** Returns the periods of the phases, in time order. */
+    public Map<Phase, Period> phases() {
+        return Phase.periods(Period.spanning(changes), now);
+    }
+
     /** Returns the statistics of all requests that arrived in a period. */
     public RequestStats requestsIn(Period period) {
         return Scope.ofClients(this).in(period, period.until()).stats();
@@ -75,7 +81,7 @@ public record Measurements(
                 now,
                 requests,
                 DeclaredRequests.NONE,
-                phases,
+                changes,
                 List.of(),
                 steps,
                 operations,

@@ -92,6 +92,32 @@ public record MetricQuery(MetricTable.Row row, Metric metric, String subject, So
      * the given bound has no value, and is left out if it is shorter than a second.
      */
     public Map<Phase, Reading> readPhases(double bound, Measurements run) {
+        var all = scope(run);
+        var readings = new EnumMap<Phase, Reading>(Phase.class);
+        run.phases().forEach((phase, period) -> {
+            var scope = all.in(period, period.until());
+            if (canDecide(scope, bound)) {
+                readings.put(phase, read(scope));
+            } else if (period.length().toSeconds() > 0
+                    || (phase == Phase.AFTER && !run.declared().series().isEmpty())) {
+                readings.put(phase, Reading.none("too few requests"));
+            }
+        });
+        return readings;
+    }
+
+    /** Passes the value in each of the {@linkplain Phase#parts parts of the phases} that can decide a bound to a consumer. */
+    public void readParts(double bound, Measurements run, BiConsumer<Period, Reading> consumer) {
+        var all = scope(run).withoutEstimatedFailures();
+        for (var part : Phase.parts(run.changes(), run.now())) {
+            var scope = all.in(part, part.until());
+            if (canDecide(scope, bound)) {
+                consumer.accept(part, read(scope));
+            }
+        }
+    }
+
+    private boolean canDecide(Scope scope, double bound) {
         var statistic = row.statistic().orElseThrow();
         double allowed = switch (statistic) {
             case ERROR_RATE -> bound / 100;
@@ -103,18 +129,7 @@ public record MetricQuery(MetricTable.Row row, Metric metric, String subject, So
         Predicate<MeasuredRequest> exceeds = metric.unit() == Metric.Unit.PERCENT
                 ? request -> !request.isSuccess()
                 : request -> request.latency().toNanos() / 1e6 > bound;
-        var all = scope(run);
-        var readings = new EnumMap<Phase, Reading>(Phase.class);
-        run.phases().forEach((phase, period) -> {
-            var scope = all.in(period, period.until());
-            if (scope.canDecide(allowed, exceeds)) {
-                readings.put(phase, read(scope));
-            } else if (period.length().toSeconds() > 0
-                    || (phase == Phase.AFTER && !run.declared().series().isEmpty())) {
-                readings.put(phase, Reading.none("too few requests"));
-            }
-        });
-        return readings;
+        return scope.canDecide(allowed, exceeds);
     }
 
     /** Returns the value in the state in which declared traffic has left the ring. That state would last, however short its part of the run. */

@@ -2,9 +2,12 @@ package io.ringsim.metric;
 
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** A part of a run, relative to its change: all steps but waits, and all operations. */
 public enum Phase {
@@ -13,6 +16,9 @@ public enum Phase {
     AFTER,
     /** The only phase of a run without a change. */
     THROUGHOUT;
+
+    /** The time after a change in which its effects on clients are always measured. */
+    public static final Duration RECOVERY_TIME = Duration.ofMinutes(2);
 
     /** Returns the periods of the phases, in time order. Some may take no time. */
     public static Map<Phase, Period> periods(Optional<Period> change, Duration end) {
@@ -25,6 +31,26 @@ public enum Phase {
             periods.put(THROUGHOUT, new Period(Duration.ZERO, end));
         }
         return periods;
+    }
+
+    /**
+     * Returns the periods that a long phase could dilute: each change, its recovery time, each quiet time between changes,
+     * and all changes before that quiet time together.
+     */
+    static Set<Period> parts(List<Period> changes, Duration end) {
+        var parts = new LinkedHashSet<>(changes);
+        for (var change : changes) {
+            var recovery = new Period(change.until(), change.until().plus(RECOVERY_TIME));
+            parts.add(recovery.intersect(new Period(Duration.ZERO, end)));
+        }
+        var busy = Period.union(changes);
+        for (int i = 1; i < busy.size(); i++) {
+            var quietFrom = busy.get(i - 1).until();
+            parts.add(new Period(quietFrom, busy.get(i).from()));
+            parts.add(new Period(busy.get(0).from(), quietFrom));
+        }
+        parts.removeIf(part -> part.seconds() <= 0);
+        return parts;
     }
 
     public String word() {

@@ -3,6 +3,7 @@ package io.ringsim.run;
 import io.ringsim.hardware.NodeBacklog;
 import io.ringsim.history.EarlyEnd;
 import io.ringsim.metric.Period;
+import io.ringsim.metric.Phase;
 import io.ringsim.process.RunningRing;
 import java.time.Duration;
 import java.util.Collections;
@@ -14,8 +15,6 @@ import java.util.Optional;
  * have stopped and the data is frozen, so this extension of the run changes no final disk use. No duration includes it.
  */
 final class AfterPhase {
-
-    private static final Duration LENGTH_MIN = Duration.ofMinutes(2);
 
     /** The load must be stable for this long. */
     private static final Duration STABLE_MIN = Duration.ofSeconds(30);
@@ -44,8 +43,8 @@ final class AfterPhase {
         ring.traffic().freezeData();
         parts.sampler.endBacklogs();
         var began = ring.now();
-        var changed = parts.change().map(Period::until).orElse(Duration.ZERO);
-        var end = Collections.max(List.of(changed.plus(LENGTH_MIN), began.plus(STABLE_MIN)));
+        var changed = Period.spanning(parts.changes()).map(Period::until).orElse(Duration.ZERO);
+        var end = Collections.max(List.of(changed.plus(Phase.RECOVERY_TIME), began.plus(STABLE_MIN)));
         while (ring.now().minus(began).compareTo(lengthMax) < 0 && !parts.progress.isStopped()) {
             if (isLoadChanging()) {
                 end = Collections.max(List.of(end, ring.now().plus(STABLE_MIN)));

@@ -16,7 +16,6 @@ import io.ringsim.history.StreamHistory;
 import io.ringsim.metric.Measurements;
 import io.ringsim.metric.MetricTable;
 import io.ringsim.metric.Period;
-import io.ringsim.metric.Phase;
 import io.ringsim.node.Launch;
 import io.ringsim.node.Subsystems;
 import io.ringsim.operation.TopologyProtocol;
@@ -276,7 +275,7 @@ final class RunParts {
                 ring.now(),
                 requests,
                 traffic.requests(),
-                Phase.periods(change(), ring.now()),
+                changes(),
                 settling.extension(),
                 timeline.steps(),
                 measured,
@@ -286,8 +285,8 @@ final class RunParts {
                 sampler.disks());
     }
 
-    /** Returns the time from the first step or operation to the end of the last. A fault without an end counts with its start. */
-    Optional<Period> change() {
+    /** Returns the period of each step and operation. A fault without an end counts with its start. */
+    List<Period> changes() {
         var periods = new ArrayList<Period>();
         changes.forEach(
                 step -> periods.add(new Period(step.at, step.progress.ended().orElse(step.at))));
@@ -295,7 +294,7 @@ final class RunParts {
             var operation = requested.operation();
             periods.add(new Period(operation.started(), operation.ended().orElse(ring.now())));
         }
-        return Period.spanning(periods);
+        return periods;
     }
 
     WorkloadChecks startClients(Workload workload, List<Token> joining) {

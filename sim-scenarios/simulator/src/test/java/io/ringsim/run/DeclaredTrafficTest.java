@@ -117,6 +117,33 @@ class DeclaredTrafficTest {
         assertThat(run.summary()).contains("during the change");
     }
 
+    @Tag("full")
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{ at: 1s, fault: pause, node: n1, for: 10s }, { at: 30m, do: flush, node: n2 }",
+                "{ at: 1s, fault: pause, node: n1, for: 10s }, { at: 2s, fault: delay, latency: 1ms, for: 30m }",
+                "{ at: 1s, fault: kill, node: n1 }, { at: 10s, do: start, node: n1 }, { at: 30m, do: flush, node: n2 }"
+            })
+    void anUnrelatedStepDoesNotDiluteAnOutage(String steps) {
+        var run = run(LIGHT + ", consistency: ALL", steps, "expect=[{ error_rate: 5% }, { availability: 95% }]");
+
+        assertThat(phase(run, Phase.DURING).clients().errorRate()).isLessThan(0.05);
+        assertThat(run.expectations())
+                .filteredOn(RunResult.ExpectationRun::failsRun)
+                .hasSize(2);
+    }
+
+    @Tag("full")
+    @Test
+    void aLongWaitDoesNotDiluteTheTimeAfterAStep() {
+        var steps = "{ at: 1s, fault: crash, node: n1 }, { at: 1h, do: wait }";
+
+        assertThat(run(LIGHT, steps, "model.speculative_retry=NONE", "expect=[{ p99: 50ms }]")
+                        .reason())
+                .contains("from 1s to 2m");
+    }
+
     @Test
     void aBoundThatNamesItsPeriodIgnoresThePhases() {
         assertThat(run(BUSY, LEAVE, "expect=[{ p99: 20ms, before: decommission n4, workload: ks.t, type: read }]")

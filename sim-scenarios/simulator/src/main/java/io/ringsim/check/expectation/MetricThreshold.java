@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /**
  * Expects a metric to be within bounds. It fails if the run has no value for the metric. {@link ThresholdReader} reads
- * its long form and its short forms. An SLO must also hold in each phase, at the end, and for the workloads alone.
+ * its long form and its short forms. An SLO must also hold in each phase and step, at the end, and for the workloads alone.
  *
  * @param metric the name of the metric
  * @param min the inclusive lower bound, as the file has it; its unit selects among metrics of one name
@@ -156,6 +156,15 @@ public record MetricThreshold(
             worst = query.readFinalState(run)
                     .filter(last -> sign * (last.value() - bound) > ROUNDING)
                     .orElse(worst);
+        }
+        if (excess(query, worst.value()) <= ROUNDING) {
+            var worstPart = new WorstWindow(query, worst);
+            query.readParts(bound, run, (part, reading) -> {
+                if (sign * (reading.value() - bound) > ROUNDING) {
+                    worstPart.add(part, reading);
+                }
+            });
+            worst = worstPart.reading;
         }
         return new Reading(worst.value(), worst.detail() + unchecked, worst.at());
     }
