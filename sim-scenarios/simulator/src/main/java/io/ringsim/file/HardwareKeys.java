@@ -140,10 +140,21 @@ final class HardwareKeys {
                                 map.read(name, HardwareKeys::capacity).ifPresent(bytes -> capacities.put(id, bytes)));
             }
         }));
-        if (capacity.orElse(Disk.UNKNOWN) != Disk.UNKNOWN || !capacities.isEmpty()) {
-            symbols.addDiskCapacity();
-        }
         return Optional.of(new Disk(base.read(), base.write(), capacity.orElse(base.capacity()), capacities));
+    }
+
+    /** Returns the model that was read from the keys, with an unknown capacity in place of the default one. */
+    static Model withoutDefaultCapacity(Keys keys, Model model) {
+        var capacity = keys.peek("disk").orElse(null) instanceof Yaml.Mapping section
+                ? section.entries().get("capacity")
+                : null;
+        boolean usesDefault = capacity == null
+                || (capacity.value() instanceof Yaml.Mapping byNode
+                        && !byNode.entries().containsKey(OTHERS));
+        var disk = model.disk();
+        return usesDefault
+                ? model.withDisk(new Disk(disk.read(), disk.write(), Disk.UNKNOWN, disk.capacities()))
+                : model;
     }
 
     private static long capacity(String text) {

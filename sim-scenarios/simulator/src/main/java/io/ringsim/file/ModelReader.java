@@ -110,6 +110,7 @@ final class ModelReader {
                 new OverrideReader(symbols).read(keys, model),
                 keys.read("scheduling", ModelReader::scheduling).orElse(model.scheduling()),
                 keys.map("shortcuts").map(ModelReader::shortcuts).orElse(model.shortcuts()));
+        symbols.setDisks(HardwareKeys.withoutDefaultCapacity(keys, read));
         storage.ifPresent(Keys::finish);
         keys.finish();
         var detector = read.plugins().failureDetector();

@@ -55,7 +55,7 @@ public final class ScenarioSymbols {
     private final Set<String> inInvalidSteps = new HashSet<>();
     private MetricTable metrics = MetricTable.BUILT_IN;
     private boolean hasClients;
-    private boolean hasDiskCapacity;
+    private Optional<Model> disks = Optional.empty();
     private List<Workload> workloads = List.of();
     private List<String> drawn = List.of();
     private @Nullable Model model;
@@ -405,12 +405,12 @@ public final class ScenarioSymbols {
         return traffic;
     }
 
-    /** Records that the scenario gives the capacity of a disk. */
-    public void addDiskCapacity() {
-        hasDiskCapacity = true;
+    /** Records a model that has only the disk capacities that the scenario gives. */
+    public void setDisks(Model model) {
+        disks = Optional.of(model);
     }
 
-    public boolean hasDiskCapacity() {
-        return hasDiskCapacity;
+    public boolean hasDiskCapacity(NodeId node, Location location) {
+        return disks.isPresent() && disks.get().of(node, location).disk().capacityOf(node) != Model.Disk.UNKNOWN;
     }
 }

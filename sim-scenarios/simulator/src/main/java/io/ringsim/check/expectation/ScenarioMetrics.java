@@ -83,10 +83,15 @@ public final class ScenarioMetrics {
      * @throws io.ringsim.input.MalformedTextException in that case
      */
     public static MetricQuery requireCapacity(MetricQuery query, ScenarioSymbols symbols) {
-        KeyType.require(
-                !query.isOfDiskSpace() || query.metric().unit() != Metric.Unit.PERCENT || symbols.hasDiskCapacity(),
-                "a percentage of " + query.metric().name() + " needs the capacity of the disks",
-                "set model.disk.capacity, or use a size such as 500GiB");
+        if (query.isOfDiskSpace() && query.metric().unit() == Metric.Unit.PERCENT) {
+            symbols.locations().forEach((node, location) -> {
+                boolean isCovered = query.subject().isEmpty() || query.subject().equals(node.value());
+                KeyType.require(
+                        !isCovered || symbols.hasDiskCapacity(node, location),
+                        "a percentage of " + query.metric().name() + " needs the capacity of the disk of " + node,
+                        "set model.disk.capacity, or use a size such as 500GiB");
+            });
+        }
         return query;
     }
 
