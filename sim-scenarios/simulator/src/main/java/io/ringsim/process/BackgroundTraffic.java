@@ -3,6 +3,7 @@ package io.ringsim.process;
 import static java.util.Objects.requireNonNull;
 
 import io.ringsim.coordinator.HintSettings;
+import io.ringsim.coordinator.ReadRouting;
 import io.ringsim.coordinator.StorageMessage;
 import io.ringsim.data.TableId;
 import io.ringsim.hardware.NodeDisks;
@@ -122,6 +123,10 @@ public final class BackgroundTraffic implements NetworkObserver {
         private double bytesRead;
         private double bytesWritten;
 
+        private double spareReads;
+        private double diskReadNanos;
+
+        /** The reads, including speculative retries. */
         private double reads;
         /** The SSTables that the reads visit. */
         private double sstables;
@@ -164,6 +169,9 @@ public final class BackgroundTraffic implements NetworkObserver {
 
     /** The share of its writes that each overloaded node sheds. */
     private Map<NodeId, Double> shedShares = new TreeMap<>();
+
+    /** The share of its {@link TrafficShares.Share#spareReads} that each node receives. */
+    private Map<NodeId, Double> retryShares = new TreeMap<>();
 
     /** The time for which all queues stay about as long as at the last update. */
     private double stableSeconds;
@@ -397,6 +405,7 @@ public final class BackgroundTraffic implements NetworkObserver {
         work.forEach(this::apply);
         topology.ifPresent(current -> measuredSlow = slow(current.serving()));
         readQueues();
+        estimateRetries(work);
         scheduleUpdate(seconds + secondsToSkip());
         observers.forEach(Runnable::run);
     }
@@ -417,6 +426,52 @@ public final class BackgroundTraffic implements NetworkObserver {
             writes.values().forEach(TableWrites::onRoutingChanged);
         }
         shedShares = shedding;
+    }
+
+    /** Sets the speculative retries of the next update, from the load of this one. */
+    private void estimateRetries(Map<RunningNode, Work> work) {
+        var datacenters = new TreeMap<String, List<SpeculativeLoad.Replica>>();
+        work.forEach((node, ofNode) -> {
+            if (ofNode.reads + ofNode.spareReads > 0) {
+                datacenters
+                        .computeIfAbsent(node.location().datacenter(), any -> new ArrayList<>())
+                        .add(asReplica(node, ofNode));
+            }
+        });
+        var requests = settings.requests();
+        var next = new TreeMap<NodeId, Double>();
+        if (requests.routing().speculation() != ReadRouting.Speculation.NONE) {
+            for (var replicas : datacenters.values()) {
+                next.putAll(SpeculativeLoad.shares(
+                        replicas, requests.routing().speculativeRetry(), requests.readRequestTimeout()));
+            }
+        }
+        stableSeconds = next.equals(retryShares) ? stableSeconds : 0;
+        retryShares = next;
+    }
+
+    private SpeculativeLoad.Replica asReplica(RunningNode node, Work work) {
+        var cpu = node.delay(NodeResource.CPU);
+        var disk = node.delay(NodeResource.DISK);
+        double cpuNanos = node.cpu()
+                        .arrivals(0, ServiceCosts.readCpuFactor(work.sstablesPerRead()))
+                        .meanNanos()
+                * cpu.slowdown();
+        double diskNanos = work.reads > 0 ? disk.slowdown() * work.diskReadNanos / work.reads : 0;
+        double roundTrip =
+                2.0 * settings.network().sameDatacenter().latency().median().toNanos();
+        double retries = work.spareReads * retryShares.getOrDefault(node.id(), 0.0);
+        double cpuCost = cpuNanos / node.settings().costs().cores();
+        double cpuUse = cpu.utilization() - retries * cpuCost / SECOND;
+        double diskUse = disk.utilization() - retries * diskNanos / SECOND;
+        double cost = cpuUse > diskUse ? cpuCost : diskNanos;
+        return new SpeculativeLoad.Replica(
+                node.id(),
+                work.reads - retries,
+                roundTrip + cpuNanos + diskNanos,
+                cost,
+                Math.max(cpuUse, diskUse),
+                work.spareReads * cost / SECOND);
     }
 
     private void scheduleUpdate(long after) {
@@ -741,11 +796,14 @@ public final class BackgroundTraffic implements NetworkObserver {
         double applied = share.writes + hints;
         double flushed = table.shape().compressed(applied * rowBytes);
         work.backlogs.add(backlog);
-        work.reads += share.reads;
-        work.sstables += share.reads * sstables;
+        double reads = share.reads + share.spareReads * retryShares.getOrDefault(node.id(), 0.0);
+        work.reads += reads;
+        work.spareReads += share.spareReads;
+        work.sstables += reads * sstables;
+        work.diskReadNanos += reads * sstables * readNanos(node, rowBytes);
         work.sharedRequests += Math.min(sharesOf(table).commonRate(), share.reads + share.writes);
         work.writes += applied;
-        work.disk.add(Arrivals.of(share.reads, (long) (readNanos(node, rowBytes) * sstables)));
+        work.disk.add(Arrivals.of(reads, (long) (readNanos(node, rowBytes) * sstables)));
         work.bytesWritten += applied * entryBytes(table) + flushed; // the commit log, and the flush
         exchange(work.sent, work.received, share.rowsSent, entryBytes(table));
         exchange(work.received, work.sent, share.rowsReceived + hints, entryBytes(table));

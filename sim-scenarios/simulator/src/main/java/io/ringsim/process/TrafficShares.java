@@ -26,6 +26,9 @@ final class TrafficShares {
         double reads;
         double writes;
 
+        /** The speculative retries that the node would receive if every read were late. */
+        double spareReads;
+
         /** The messages with a row that the node sends. It receives one small message for each. */
         double rowsSent;
 
@@ -115,7 +118,12 @@ final class TrafficShares {
         var coordinating = new Share();
         for (var segment : router.segments()) {
             segment.representatives(group).forEach((node, count) -> {
-                var read = router.plan(false, segment, node, isAlive).contacts();
+                var targets = router.plan(false, segment, node, isAlive);
+                var read = targets.contacts();
+                for (var spare : targets.replicas()
+                        .subList(read.size(), targets.replicas().size())) {
+                    of(spare).spareReads += readRate * segment.share() * count / coordinatorCount;
+                }
                 var written = router.plan(true, segment, node, isAlive).contacts();
                 add(read, written, node, coordinating, segment.share() * count / coordinatorCount);
                 if (written.isEmpty()) {

@@ -2,6 +2,7 @@ package io.ringsim.run;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
@@ -24,6 +25,7 @@ import java.util.Locale;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -178,6 +180,31 @@ class DeclaredTrafficTest {
                 .doesNotContain(WarningKind.UNMATCHED_FAULT);
     }
 
+    @ParameterizedTest
+    @CsvSource({"99p, 74, 74", "99p, 89, 178", "NONE, 89, 89", "ALWAYS, 30, 60"})
+    void speculativeRetriesAreLoad(String policy, int rate, double percent) {
+        var run = run(
+                "data_per_node: 1MiB, consistency: ONE, reads: " + rate + "/s",
+                "",
+                "model={ cpu: { cores: 1, per_request: 40ms }, speculative_retry: " + policy + " }",
+                "limits.after=15s");
+
+        assertThat(metric(run, "cpu.peak_percent")).isCloseTo(percent, withinPercentage(1));
+        assertThat(metric(run, "clients.failed") > 0).isEqualTo(percent > 100);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"model.disk.capacity={ n1: 1GiB }", "model.overrides=[{ node: n1, disk: { capacity: 1GiB } }]"})
+    void theCapacityOfOneDiskDoesNotCheckTheOthers(String capacity) {
+        var bound = "expect=[{ metric: disk_used.peak, max: 80%";
+
+        assertThat(run("data: 1MiB", "", capacity, bound + ", node: n1 }]").reason())
+                .isEmpty();
+        assertThatThrownBy(() -> run("data: 1MiB", "", capacity, bound + " }]"))
+                .hasMessageContaining("needs the capacity of the disk of n2");
+    }
+
     @Test
     void shedWritesBecomeHints() {
         var run = run(
@@ -311,10 +338,15 @@ class DeclaredTrafficTest {
         }
 
         boolean isSaturated(boolean isReal, double rate) {
-            // At ONE, speculative retries can double the real load of a busy ring. Declared traffic does not model that
-            // load.
-            var retries = "model.speculative_retry=" + (level.equals("ONE") ? "NONE" : "99p");
-            return run(isReal, rate, "{ at: 100s, do: wait }", retries).errorRate() > 0.01;
+            // At ONE, the rate at which speculative retries overload the ring is random, so the majority of seeds
+            // decides.
+            var seeds = isReal && level.equals("ONE") ? List.of(42, 43, 44) : List.of(42);
+            long saturated = seeds.stream()
+                    .filter(seed -> run(isReal, rate, "{ at: 100s, do: wait }", "seed=" + seed)
+                                    .errorRate()
+                            > 0.01)
+                    .count();
+            return 2 * saturated > seeds.size();
         }
     }
 

@@ -1,0 +1,95 @@
+package io.ringsim.process;
+
+import io.ringsim.data.SpeculativeRetry;
+import io.ringsim.ring.NodeId;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * An estimate of the speculative retries of declared reads in one datacenter, with exponentially distributed latencies.
+ *
+ * <p>Retries lengthen the queues, which makes more reads late. A percentile follows only once in each read timeout
+ * [db/ColumnFamilyStore#updateSpeculationThreshold]. On busy replicas, a burst of retries therefore grows until every read
+ * is retried. Times are nanoseconds.
+ */
+final class SpeculativeLoad {
+    /** The share of late reads from which the replicas must recover. It is fitted to runs with real reads. */
+    private static final double BURST = 0.15;
+
+    /** Fewer retries, such as the usual 1 % of {@code 99p}, are left out. */
+    private static final double SHARE_MIN = 0.03;
+
+    private static final int ITERATIONS = 20;
+
+    /**
+     * The reads of one node, at its busiest resource.
+     *
+     * @param reads the first attempts per second
+     * @param idleNanos the latency without queueing
+     * @param costNanos the service time, divided by the number of servers
+     * @param utilization the demand without retries, as a multiple of the capacity
+     * @param retryUtilization the additional demand if every read is retried
+     */
+    record Replica(
+            NodeId node,
+            double reads,
+            double idleNanos,
+            double costNanos,
+            double utilization,
+            double retryUtilization) {
+        private double meanLatency(double share) {
+            double busy = utilization + share * retryUtilization;
+            return busy < 1 ? idleNanos + costNanos * busy / (1 - busy) : Double.POSITIVE_INFINITY;
+        }
+    }
+
+    private SpeculativeLoad() {}
+
+    /** Returns the share of its possible retries that each node receives, in steps of 0.01. Omits nodes with few retries. */
+    static Map<NodeId, Double> shares(List<Replica> replicas, SpeculativeRetry policy, Duration timeout) {
+        var byNode = new TreeMap<NodeId, Double>();
+        var delay = policy.delay(rank -> percentile(replicas, 1 - rank / 100, timeout))
+                .orElse(timeout);
+        if (delay.compareTo(timeout) >= 0) {
+            return byNode;
+        }
+        var shares = new double[replicas.size()];
+        Arrays.fill(shares, BURST);
+        for (int i = 0; i < ITERATIONS; i++) {
+            retryLateReads(replicas, delay.toNanos(), shares);
+        }
+        for (int i = 0; i < shares.length; i++) {
+            if (shares[i] >= SHARE_MIN) {
+                byNode.put(replicas.get(i).node, Math.round(100 * shares[i]) / 100.0);
+            }
+        }
+        return byNode;
+    }
+
+    /** Returns the latency that a share of the slowest replica's reads exceeds, while that share is retried. */
+    private static Duration percentile(List<Replica> replicas, double tail, Duration timeout) {
+        double nanos = 0;
+        for (var replica : replicas) {
+            if (replica.utilization > 1) {
+                return timeout; // reads time out without retries too, and Cassandra then stops speculating
+            }
+            nanos = Math.max(nanos, -StrictMath.log(tail) * replica.meanLatency(tail));
+        }
+        return Duration.ofNanos(Math.min((long) nanos, timeout.toNanos() / 2));
+    }
+
+    /** Replaces the share of each replica with that of the late reads on the other replicas. */
+    private static void retryLateReads(List<Replica> replicas, long delay, double[] shares) {
+        var late = new double[shares.length];
+        Arrays.setAll(
+                late,
+                i -> replicas.get(i).reads
+                        * StrictMath.exp(-delay / replicas.get(i).meanLatency(shares[i])));
+        double allLate = Arrays.stream(late).sum();
+        double allReads = replicas.stream().mapToDouble(Replica::reads).sum();
+        Arrays.setAll(shares, i -> (allLate - late[i]) / Math.max(Double.MIN_NORMAL, allReads - replicas.get(i).reads));
+    }
+}
