@@ -5,13 +5,17 @@ import io.ringsim.history.RepairSpace;
 import io.ringsim.history.RunListener;
 import io.ringsim.history.RunResult;
 import io.ringsim.input.BadInputException;
+import io.ringsim.metric.Metric;
 import io.ringsim.metric.Period;
+import io.ringsim.metric.Phase;
 import io.ringsim.operation.Cleanup;
 import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
+import io.ringsim.verdict.Warning;
+import io.ringsim.verdict.WarningKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -33,6 +37,9 @@ public record Rehearsal(Change change, RunResult result, List<Plan> steps, List<
     /** The failures of a run that a plan reports in its steps or as a risk. */
     private static final List<ViolationKind> REPORTED =
             List.of(ViolationKind.OPERATION_OUTCOME, ViolationKind.RANGE_MISSING);
+
+    private static final double FINAL_ERROR_RATE_MAX = 0.01;
+    private static final double OUTAGE_ERROR_RATE = 0.5;
 
     /** The reason why a change does not work, with the step or other subject that it concerns. */
     public record Failure(PlanVerdict verdict, String subject, String reason) {
@@ -138,7 +145,25 @@ public record Rehearsal(Change change, RunResult result, List<Plan> steps, List<
             failures.add(new Failure(
                     PlanVerdict.WILL_FAIL, other.get().headline(), other.get().message()));
         }
+        if (failures.isEmpty()) {
+            outage().ifPresent(reason -> failures.add(new Failure(PlanVerdict.WILL_FAIL, "client traffic", reason)));
+        }
         return failures;
+    }
+
+    /** Describes the failed requests, if they are too many to be only a risk. */
+    private Optional<String> outage() {
+        for (var phase : result.phases()) {
+            if (phase.phase() == Phase.AFTER && phase.clients().errorRate() > FINAL_ERROR_RATE_MAX) {
+                return Optional.of(
+                        Metric.percentage(phase.clients().errorRate()) + " of the requests fail after the change");
+            }
+        }
+        return result.warnings().stream()
+                .filter(warning ->
+                        warning.kind() == WarningKind.FAILED_REQUESTS && warning.severity() >= OUTAGE_ERROR_RATE)
+                .map(Warning::message)
+                .findFirst();
     }
 
     private List<Violation> findings() {

@@ -172,6 +172,22 @@ class SimulatedPlansTest {
         assertThat(folder.resolve("latest/report.html")).content().contains("but a major compaction may need");
     }
 
+    @Tag("full")
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "decommission --node n4 --ring - --reads 25k/s | of the requests fail after the change",
+                "- --reads 1k/s | of the requests failed in the minute"
+            })
+    void aChangeWithAnOutageWillFail(String line, String reason) {
+        var steps = "timeline: [{ at: 1s, fault: pause, node: [n1, n3], for: 50s }, { at: 2m, do: flush, node: n2 }]";
+        var ran = plan(ring(line.startsWith("-") ? steps : ""), line);
+
+        assertThat(ran.out()).startsWith("Verdict: will fail").containsIgnoringWhitespaces(reason);
+        assertThat(ran.exitCode()).isEqualTo(1);
+    }
+
     @Test
     void writesMakeTheDisksGrowAndCanFillThem() {
         var idle = json(ring(""), "add --ring -");
