@@ -106,8 +106,8 @@ class RelationsTest {
     }
 
     /**
-     * Returns 300 seeds. Seed 87 is left out: its repair overloads a disk until the queue is about as long as the timeout, so
-     * random message delays decide whether requests fail, also without shortcuts.
+     * Returns 300 seeds. Seed 87 is left out: its repair leaves compaction backlogs that overload the disks, and the overload
+     * slows the compactions. That feedback amplifies random delays, so both the peak and the failed requests vary.
      */
     static IntStream seeds() {
         return IntStream.rangeClosed(0, 300).filter(seed -> seed != 87);
