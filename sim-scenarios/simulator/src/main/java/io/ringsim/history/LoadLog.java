@@ -110,8 +110,6 @@ public final class LoadLog {
     /** The intervals that the gauges lack, because an earlier one of another node may still be open. */
     private final List<Interval> pending = new ArrayList<>();
 
-    private double backgroundRate;
-
     LoadLog(Consumer<RunEvent> events, RingInspector ring, Gauges gauges) {
         this.events = events;
         this.ring = ring;
@@ -175,11 +173,7 @@ public final class LoadLog {
         sstables.addTo(sstablesPerRead, ring.now());
         backlogs.addTo(compactionBacklog, ring.now());
         fillGauges();
-        if (ring.traffic().requestRate() != backgroundRate) {
-            backgroundRate = ring.traffic().requestRate();
-            backgroundRates.add(ring.now(), backgroundRate);
-            events.accept(new RunEvent.BackgroundRate(ring.now(), backgroundRate));
-        }
+        backgroundRates.add(ring.now(), ring.traffic().requestRate());
     }
 
     /** Ends a node's interval, and returns true, unless it would be shorter than a second. */

@@ -451,10 +451,6 @@ public sealed interface RunEvent {
     @JsonTypeName("backlog")
     record Backlog(Duration at, NodeId node, long compactionBytes, long hints) implements OfNode {}
 
-    /** The rate of background requests to the whole ring changed. It is 0 before the first such event. */
-    @JsonTypeName("background")
-    record BackgroundRate(Duration at, double perSecond) implements RunEvent {}
-
     /**
      * The process of a host ended by itself.
      *

@@ -125,9 +125,8 @@ public interface Expectation {
      * A threshold that a client metric does not meet.
      *
      * @param metric the name of the metric: {@code clients.p99}
-     * @param latency the bound that was crossed, if the metric is a latency
      */
-    record MissedThreshold(String metric, Optional<Duration> latency) {}
+    record MissedThreshold(String metric) {}
 
     /** The outcome of an operation. */
     enum Outcome {

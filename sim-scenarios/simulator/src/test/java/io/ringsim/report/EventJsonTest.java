@@ -149,10 +149,6 @@ class EventJsonTest {
                         "'kind':'utilization','node':'n1','disk':'40','millis':'1000'",
                         "n1 utilization (disk 40, millis 1000)"),
                 new Example(
-                        new RunEvent.BackgroundRate(AT, 0.5),
-                        "'kind':'background','per_second':'0.5'",
-                        "ring background (per second 0.5)"),
-                new Example(
                         new RunEvent.Backlog(AT, N1, 4096, 7),
                         "'kind':'backlog','node':'n1','compaction_bytes':'4096','hints':'7'",
                         "n1 backlog (compaction bytes 4096, hints 7)"),

@@ -232,11 +232,8 @@ public record MetricThreshold(
         if (!holds) {
             double bound = query.parse((isAbove ? max : min).orElseThrow());
             text = text.equals(query.metric().format(bound)) ? text + " (" + Metric.plain(value) + ")" : text;
-            boolean isLatency = query.metric().unit() == Metric.Unit.MILLISECONDS;
-            var latency =
-                    isLatency ? Optional.of(Duration.ofNanos(Math.round(bound * 1e6))) : Optional.<Duration>empty();
             boolean isWorse = isAbove == (query.metric().direction() == Metric.Direction.LOWER_IS_BETTER);
-            missed = isOfClients && isWorse ? Optional.of(new MissedThreshold(metric, latency)) : missed;
+            missed = isOfClients && isWorse ? Optional.of(new MissedThreshold(metric)) : missed;
         }
         var detail = (text + " " + reading.detail()).strip().replace(" ;", ";") + suffix;
         var gap = query.timeWithoutCoordinator(measurements);
