@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /**
  * Expects a metric to be within bounds. It fails if the run has no value for the metric. {@link ThresholdReader} reads
- * its long form and its short forms. An SLO must also hold in each phase, at the end, and for the workloads alone.
+ * its long form and its short forms. An SLO must also hold in each phase and step, at the end, and for the workloads alone.
  *
  * @param metric the name of the metric
  * @param min the inclusive lower bound, as the file has it; its unit selects among metrics of one name
@@ -157,6 +157,15 @@ public record MetricThreshold(
                     .filter(last -> sign * (last.value() - bound) > ROUNDING)
                     .orElse(worst);
         }
+        if (excess(query, worst.value()) <= ROUNDING) {
+            var worstPart = new WorstWindow(query, worst);
+            query.readParts(bound, run, (part, reading) -> {
+                if (sign * (reading.value() - bound) > ROUNDING) {
+                    worstPart.add(part, reading);
+                }
+            });
+            worst = worstPart.reading;
+        }
         return new Reading(worst.value(), worst.detail() + unchecked, worst.at());
     }
 
@@ -223,11 +232,8 @@ public record MetricThreshold(
         if (!holds) {
             double bound = query.parse((isAbove ? max : min).orElseThrow());
             text = text.equals(query.metric().format(bound)) ? text + " (" + Metric.plain(value) + ")" : text;
-            boolean isLatency = query.metric().unit() == Metric.Unit.MILLISECONDS;
-            var latency =
-                    isLatency ? Optional.of(Duration.ofNanos(Math.round(bound * 1e6))) : Optional.<Duration>empty();
             boolean isWorse = isAbove == (query.metric().direction() == Metric.Direction.LOWER_IS_BETTER);
-            missed = isOfClients && isWorse ? Optional.of(new MissedThreshold(metric, latency)) : missed;
+            missed = isOfClients && isWorse ? Optional.of(new MissedThreshold(metric)) : missed;
         }
         var detail = (text + " " + reading.detail()).strip().replace(" ;", ";") + suffix;
         var gap = query.timeWithoutCoordinator(measurements);
