@@ -78,7 +78,9 @@ sealed interface GatewayMessage extends WireMessage {
         }
 
         boolean isRead() {
-            return action == Action.GET || action == Action.SCAN || action == Action.GET_TIMESTAMP;
+            boolean isSelect =
+                    action == Action.CQL && text.stripLeading().regionMatches(true, 0, "SELECT", 0, "SELECT".length());
+            return isSelect || action == Action.GET || action == Action.SCAN || action == Action.GET_TIMESTAMP;
         }
     }
 
