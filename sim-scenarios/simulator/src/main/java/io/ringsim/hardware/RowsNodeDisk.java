@@ -27,6 +27,7 @@ import io.ringsim.storage.Coverage;
 import io.ringsim.storage.NodeRecordFile;
 import io.ringsim.storage.SnapshotFiles;
 import io.ringsim.storage.Storage;
+import io.ringsim.storage.WithheldTables;
 import io.ringsim.storage.disk.CorruptFileException;
 import io.ringsim.storage.disk.SimulatedDisk;
 import io.ringsim.storage.engine.EngineSettings;
@@ -140,7 +141,7 @@ public final class RowsNodeDisk implements NodeDisk {
 
     @Override
     public Behavior<LocalStore.Command> store(StartupLog log) {
-        return store(log, SSTableWriter.Options.DEFAULT, opened -> {});
+        return store(log, SSTableWriter.Options.DEFAULT, opened -> {}, new WithheldTables(List::of));
     }
 
     /** Sets the {@linkplain StorageEngine#scheduleChecksThrough gate} of the engine that opens next. */
@@ -154,7 +155,7 @@ public final class RowsNodeDisk implements NodeDisk {
 
     /** Returns the store of a starting node, whose host has its own writer options and reads the engine's metrics. */
     public Behavior<LocalStore.Command> store(
-            StartupLog log, SSTableWriter.Options writing, Consumer<StorageEngine> host) {
+            StartupLog log, SSTableWriter.Options writing, Consumer<StorageEngine> host, WithheldTables withheld) {
         var mounted = disk;
         running = true;
         mounted.shareWith(sized.disk()::used);
@@ -174,7 +175,8 @@ public final class RowsNodeDisk implements NodeDisk {
                                 opened.scheduleChecksThrough(checkGate);
                                 onOpened.accept(opened);
                             }
-                        }),
+                        },
+                        withheld),
                 log);
         return shared.hasSizedTables() ? sized.storeWith(rows, this::hasRows) : rows;
     }

@@ -452,7 +452,7 @@ public final class SimulatedHost implements HostDisks {
 
         @Override
         public Behavior<LocalStore.Command> store(NodeId node, Storage.Setup setup, StartupLog log) {
-            return ring.node(node).running(diskOf(node).store(log, setup.writing(), setup.opened()));
+            return ring.node(node).running(diskOf(node).store(log, setup.writing(), setup.opened(), setup.withheld()));
         }
 
         @Override

@@ -3,16 +3,21 @@ package io.ringsim.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.typesafe.config.ConfigFactory;
 import io.ringsim.input.BadInputException;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.operation.OperationKind;
+import io.ringsim.process.HostConfigs;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Hosting;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.fault.MessageFault;
 import io.ringsim.scenario.generate.OperationGenerator;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeSet;
@@ -123,7 +128,13 @@ class HostingReaderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"founding: true", "nodes_per_host: 3", "host_config: akka.cluster.gossip-interval = 2s"})
+    @ValueSource(
+            strings = {
+                "founding: true",
+                "changing_addresses: true",
+                "nodes_per_host: 3",
+                "host_config: akka.cluster.gossip-interval = 2s"
+            })
     void aKeyForWholeHostsIsRejectedWithAnotherMembershipAndSurvivesInALockFile(String key) {
         assertOneError(ringWith(key), "hosts.yaml:5:", "needs whole hosts; use membership: akka-cluster");
 
@@ -200,5 +211,19 @@ class HostingReaderTest {
         assertThatThrownBy(() -> ScenarioReader.read(SUITE).requireRing())
                 .isInstanceOf(BadInputException.class)
                 .hasMessageContaining("remove founding");
+    }
+
+    @Test
+    void theSuiteHasTheSettingsOfTheDeploymentFiles() throws IOException {
+        var shipped =
+                ConfigFactory.parseFile(new File(System.getProperty("ringsim.root"), "examples/deployment/host.conf"));
+        var swept =
+                HostConfigs.parse(ScenarioReader.read(SUITE).ring().hosting().config());
+
+        for (var key : List.of("ringsim.host.long-absence", "ringsim.host.repair-interval")) {
+            assertThat(swept.getString(key)).isEqualTo(shipped.getString(key));
+        }
+        assertThat(Files.readString(SUITE))
+                .contains("commitlog_sync: " + shipped.getString("ringsim.host.commitlog-sync"));
     }
 }
