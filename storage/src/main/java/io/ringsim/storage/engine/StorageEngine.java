@@ -356,11 +356,13 @@ public final class StorageEngine implements Closeable {
     /**
      * Runs the periodic check. Flushes expired memtables, retries failed flushes, and flushes the tables in the oldest
      * segments if the commit log is too large. On a full disk, frees as much of the commit log as possible.
+     * Drops fully expired SSTables.
      */
     private boolean check() throws IOException {
         if (stopped) {
             return false;
         }
+        tables.all().forEach(TableStore::dropExpiredSSTables);
         sampler.measure();
         if (sampler.isFull()) {
             memory.resumeAll(); // the flush that they wait for may never fit, and they hold up all later writes

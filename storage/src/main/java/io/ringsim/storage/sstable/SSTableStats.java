@@ -50,4 +50,9 @@ public record SSTableStats(
                     + " rows, " + cells + " cells, " + tombstones + " tombstones in " + dataLength + " bytes");
         }
     }
+
+    /** Returns whether an SSTable without permanent data is known to have data with a TTL, and not only deletions. */
+    public boolean hasExpiringData() {
+        return cells > tombstones || (!estimated && deletionTimes.before(Long.MAX_VALUE) > tombstones);
+    }
 }

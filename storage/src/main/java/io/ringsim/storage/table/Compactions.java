@@ -58,6 +58,44 @@ final class Compactions {
         start(chosen, keepingAll(), Io.Outcome.IGNORED);
     }
 
+    /** Deletes fully expired SSTables in the background, without reading them. Deletions alone wait for a compaction. */
+    void dropExpired() {
+        if (closed
+                || !context.currentCompaction().automatic()
+                || store.quarantined().isPresent()) {
+            return;
+        }
+        var expired = fullyExpired().stream().filter(this::isIdle).toList();
+        boolean usesTtl = store.table().options().defaultTtl() > 0
+                || expired.stream().anyMatch(sstable -> sstable.stats().hasExpiringData());
+        if (usesTtl && !expired.isEmpty() && !store.awaitsStreams() && claim(expired)) {
+            context.io()
+                    .run(
+                            Io.TaskQueue.COMPACTION,
+                            () -> drop(expired),
+                            Io.Outcome.of(dropped -> {}, context.work()::failed));
+        }
+    }
+
+    private List<SSTableReader> fullyExpired() {
+        return store.view().fullyExpired(store.readPurge().gcBefore());
+    }
+
+    private boolean drop(List<SSTableReader> expired) throws IOException {
+        try {
+            // Older data may have arrived meanwhile. Streams come first, so that no file becomes live unnoticed.
+            if (closed || store.awaitsStreams() || !fullyExpired().containsAll(expired)) {
+                return false;
+            }
+            store.purges.incrementAndGet();
+            store.replace(expired, List.of(), null);
+            store.observer().compacted(false);
+            return true;
+        } finally {
+            unclaim(expired);
+        }
+    }
+
     private Scope keepingAll() {
         return new Scope(Optional.empty(), store.wholeRing(), any -> true);
     }

@@ -435,6 +435,11 @@ public final class TableStore {
         compactions.maybeStart();
     }
 
+    /** Deletes, in the background, the SSTables that have fully expired and shadow no older data. */
+    public void dropExpiredSSTables() {
+        compactions.dropExpired();
+    }
+
     /** Returns a receiver for a streamed SSTable. */
     public ContentReceiver beginReceiving() throws IOException {
         availability.check();

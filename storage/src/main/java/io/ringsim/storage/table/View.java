@@ -40,6 +40,33 @@ record View(List<Memtable> memtables, List<SSTableReader> sstables) {
         return Stream.concat(inMemory.map(Memtable::minTimestamp), onDisk).reduce(Long.MAX_VALUE, Math::min);
     }
 
+    /**
+     * Returns the SSTables whose data all expired before {@code gcBefore}, in seconds, and is older than all overlapping
+     * data that has not. Follows {@code CompactionController.getFullyExpiredSSTables}.
+     */
+    List<SSTableReader> fullyExpired(long gcBefore) {
+        return sstables.stream()
+                .filter(sstable -> isExpired(sstable, gcBefore) && !mayShadow(sstable, gcBefore))
+                .toList();
+    }
+
+    private static boolean isExpired(SSTableReader sstable, long gcBefore) {
+        return sstable.stats().maxLocalDeletionTime() < gcBefore
+                && sstable.oldCopy().isEmpty();
+    }
+
+    private boolean mayShadow(SSTableReader expired, long gcBefore) {
+        long newest = expired.stats().maxTimestamp();
+        for (var other : sstables) {
+            boolean overlaps = other.first().compareTo(expired.last()) <= 0
+                    && expired.first().compareTo(other.last()) <= 0;
+            if (overlaps && !isExpired(other, gcBefore) && other.stats().minTimestamp() <= newest) {
+                return true;
+            }
+        }
+        return memtables.stream().anyMatch(memtable -> memtable.minTimestamp() <= newest);
+    }
+
     View switchedTo(Memtable next) {
         var more = new ArrayList<>(memtables);
         more.add(next);

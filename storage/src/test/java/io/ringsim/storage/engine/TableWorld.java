@@ -68,8 +68,12 @@ abstract class TableWorld {
                 List.of(ORDERS, ITEMS),
                 EngineSettings.simulated()
                         .withSync(SyncMode.batch())
-                        .withCompaction(new CompactionSettings(SizeTiered.defaults(), false, 0)),
+                        .withCompaction(new CompactionSettings(SizeTiered.defaults(), compactsAutomatically(), 0)),
                 SSTableWriter.Options.DEFAULT);
+    }
+
+    boolean compactsAutomatically() {
+        return false;
     }
 
     static Key key(int number) {
