@@ -27,7 +27,7 @@ final class ChunkFile {
     private int[] lengths = new int[16];
     private int chunks;
 
-    ChunkFile(TrickleFsyncFile file, DataHeader header, boolean portable, int bufferSize) {
+    ChunkFile(TrickleFsyncFile file, DataHeader header, boolean portable, int bufferSize) throws IOException {
         this.bufferSize = bufferSize;
         this.output = ByteBuffer.allocate(DataHeader.BYTES);
         this.file = file;

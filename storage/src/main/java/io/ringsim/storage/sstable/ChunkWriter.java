@@ -28,7 +28,7 @@ final class ChunkWriter implements RowCodec.Output {
     /** The number of bytes submitted for compression. */
     private long submitted;
 
-    ChunkWriter(TrickleFsyncFile file, DataHeader header, SSTableWriter.Options options) {
+    ChunkWriter(TrickleFsyncFile file, DataHeader header, SSTableWriter.Options options) throws IOException {
         this.header = header;
         this.file = new ChunkFile(file, header, options.portable(), options.dataBuffer());
         this.chunks = new BufferPipeline(options.writeBehind(), this.file::write);

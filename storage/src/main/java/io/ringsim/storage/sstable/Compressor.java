@@ -2,6 +2,7 @@ package io.ringsim.storage.sstable;
 
 import io.ringsim.data.TableOptions.Compression;
 import io.ringsim.network.wire.MalformedException;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /** Compresses and decompresses chunks. Not thread-safe. */
@@ -23,20 +24,21 @@ interface Compressor {
      * Returns a compressor for the algorithm.
      *
      * @param portable whether the output must be identical on every machine, regardless of native libraries
-     * @throws IllegalStateException if the library is not on the class path; the message names the dependency
+     * @throws IOException if the library or its native code cannot be loaded
      */
-    static Compressor of(Compression kind, boolean portable) {
+    static Compressor of(Compression kind, boolean portable) throws IOException {
         try {
             return switch (kind) {
                 case NONE -> new Stored();
                 case LZ4 -> new Lz4(portable);
                 case ZSTD -> new Zstandard();
             };
-        } catch (NoClassDefFoundError missing) {
-            throw new IllegalStateException(
-                    "no " + kind + " library on the class path; add "
-                            + (kind == Compression.LZ4 ? "at.yawk.lz4:lz4-java" : "com.github.luben:zstd-jni"),
-                    missing);
+        } catch (LinkageError failure) {
+            var library = kind == Compression.LZ4 ? "at.yawk.lz4:lz4-java" : "com.github.luben:zstd-jni";
+            throw new IOException(
+                    "cannot load the " + kind + " compressor; add " + library
+                            + ", set java.io.tmpdir to a writable directory that is not mounted noexec, and restart",
+                    failure);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.ringsim.storage.sstable;
 
 import io.ringsim.data.TableOptions.Compression;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.EnumMap;
 import java.util.zip.CRC32C;
@@ -73,8 +74,13 @@ final class ReadBuffers {
         return ByteBuffer.wrap(joined, 0, length);
     }
 
-    Compressor compressor(Compression kind) {
-        return compressors.computeIfAbsent(kind, missing -> Compressor.of(missing, false));
+    Compressor compressor(Compression kind) throws IOException {
+        var compressor = compressors.get(kind);
+        if (compressor == null) {
+            compressor = Compressor.of(kind, false);
+            compressors.put(kind, compressor);
+        }
+        return compressor;
     }
 
     int crc(ByteBuffer bytes) {

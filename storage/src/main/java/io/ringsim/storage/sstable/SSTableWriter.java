@@ -2,6 +2,7 @@ package io.ringsim.storage.sstable;
 
 import io.ringsim.data.Key;
 import io.ringsim.data.TableMetadata;
+import io.ringsim.data.TableOptions.Compression;
 import io.ringsim.data.UnfilteredRows;
 import io.ringsim.probe.Assertion;
 import io.ringsim.ring.Partitioner;
@@ -65,8 +66,8 @@ public final class SSTableWriter implements Closeable {
         this.table = table;
         this.components = new NewComponents(disk, directory, id, table, options.writeBehind());
         this.statistics = new ContentStatistics(table.comparator());
-        var header =
-                new DataHeader(table.options().compression(), table.options().chunkLength());
+        var header = new DataHeader(
+                loadableCompression(table, options), table.options().chunkLength());
         double falsePositiveTarget = table.options().bloomFilterChance();
         this.filter = falsePositiveTarget < 1
                 ? Optional.of(BloomFilter.sized(expectedPartitions, falsePositiveTarget))
@@ -214,5 +215,17 @@ public final class SSTableWriter implements Closeable {
         closed = true;
         data.abandon();
         components.delete();
+    }
+
+    /** Another node may have accepted a compressor that cannot load here. Flushes and the commit log replay must still succeed. */
+    private static Compression loadableCompression(TableMetadata table, Options options) {
+        try {
+            Compressor.of(table.options().compression(), options.portable());
+            return table.options().compression();
+        } catch (IOException failure) {
+            LoggerFactory.getLogger(SSTableWriter.class)
+                    .warn("writing an uncompressed SSTable of {}: {}", table.id(), failure.getMessage());
+            return Compression.NONE;
+        }
     }
 }

@@ -84,7 +84,7 @@ final class SectionSource implements ContentSource {
         private final List<Run> runs = new ArrayList<>();
         private long end;
 
-        private RunPlanner(OpenFiles files, DataHeader header, long end) {
+        private RunPlanner(OpenFiles files, DataHeader header, long end) throws IOException {
             this.files = files;
             this.table = files.data().table();
             this.compressor = Compressor.of(header.compression(), true);

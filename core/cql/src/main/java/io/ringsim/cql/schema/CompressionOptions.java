@@ -78,9 +78,22 @@ final class CompressionOptions {
                 require(
                         level >= MIN_ZSTD_LEVEL && level <= MAX_ZSTD_LEVEL,
                         thrown + "IllegalArgumentException compression_level=" + level + " is invalid");
+                checkZstandardLoads();
             }
             case PACKAGE + "SnappyCompressor", PACKAGE + "DeflateCompressor", PACKAGE + "NoopCompressor" -> {}
             default -> throw config("Could not create Compression for type " + name);
+        }
+    }
+
+    /** The library is optional, and unpacks its native code when its class is initialized. */
+    private static void checkZstandardLoads() {
+        try {
+            Class.forName("com.github.luben.zstd.Zstd");
+        } catch (ClassNotFoundException | LinkageError failure) {
+            throw config(
+                    "ZstdCompressor cannot be loaded on this node. Use LZ4Compressor, or add com.github.luben:zstd-jni"
+                            + " and set java.io.tmpdir to a writable directory that is not mounted noexec. Cause: "
+                            + failure);
         }
     }
 }
