@@ -1,6 +1,6 @@
 <configuration>
   <turboFilter class="io.ringsim.server.ExpectedDisconnects"/>
-  <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
+  <appender name="stderr" class="io.ringsim.server.ThrottledConsoleAppender">
     <target>System.err</target>
     <encoder>
       <pattern>${ringsim.log.time:-}%level %logger{0}: %msg%n</pattern>

@@ -18,6 +18,7 @@ import io.ringsim.host.GatewayMessage.Execute;
 import io.ringsim.host.GatewayMessage.HostStatus;
 import io.ringsim.host.GatewayMessage.Reply;
 import io.ringsim.host.RingException.Kind;
+import io.ringsim.network.guard.ThrottledLog;
 import io.ringsim.node.Node;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
@@ -29,10 +30,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Executes the requests of the {@link Ring} extension on one node of this host. Only its gateway calls it. */
 final class LocalCoordinator {
+    private static final Logger LOG = LoggerFactory.getLogger(Ring.class);
+    private static final ThrottledLog BUGS = new ThrottledLog(LOG::error);
+
     /** How long a new coordinator waits for peers that are down before it serves, as in {@link PeerWait}. */
     private static final Duration PEER_TIMEOUT = Duration.ofSeconds(10);
 
@@ -243,8 +248,7 @@ final class LocalCoordinator {
         } else if (cause instanceof TimeoutException) { // a running node always replies
             return new GatewayMessage.Abandoned(id, true);
         }
-        LoggerFactory.getLogger(Ring.class)
-                .error("Unexpected exception during request; this is a bug in RingSim", cause);
+        BUGS.warn("Unexpected exception during request; this is a bug in RingSim", line -> LOG.error(line, cause));
         return new GatewayMessage.Failed(id, Kind.FAILED, cause.toString());
     }
 

@@ -3,6 +3,7 @@ package io.ringsim.network.guard;
 import io.ringsim.runtime.RealWorld;
 import java.time.Duration;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /** Logs warnings that a client can provoke at most once a minute, so that it cannot flood the log. Thread-safe. */
 @RealWorld("limits log lines per minute of wall-clock time")
@@ -11,23 +12,36 @@ public final class ThrottledLog {
     private static final int MAX_CHARACTERS = 500;
 
     private final Consumer<String> log;
-    private long nextNanos = System.nanoTime();
+    private final LongSupplier clock;
+    private long nextNanos;
     private long suppressed;
 
     /** Creates a throttle that passes its lines to {@code log}. */
     public ThrottledLog(Consumer<String> log) {
+        this(log, System::nanoTime);
+    }
+
+    /** Creates a throttle with a clock in nanoseconds, for code that also runs in simulations. */
+    public ThrottledLog(Consumer<String> log, LongSupplier clock) {
         this.log = log;
+        this.clock = clock;
+        this.nextNanos = clock.getAsLong();
     }
 
     /** Logs the message as one line of limited length, or only counts it if the last line is less than a minute old. */
-    public synchronized void warn(String message) {
-        long now = System.nanoTime();
+    public void warn(String message) {
+        warn(message, log);
+    }
+
+    /** Like {@link #warn(String)}, but passes the line to {@code target}, which can add a stack trace. */
+    public synchronized void warn(String message, Consumer<String> target) {
+        long now = clock.getAsLong();
         if (now - nextNanos < 0) {
             suppressed++;
             return;
         }
         var line = message.length() > MAX_CHARACTERS ? message.substring(0, MAX_CHARACTERS) + "..." : message;
-        log.accept(line.replaceAll("\\p{Cntrl}", "?") + " (logged at most once a minute"
+        target.accept(line.replaceAll("\\p{Cntrl}", "?") + " (logged at most once a minute"
                 + (suppressed == 0 ? ")" : "; " + suppressed + " similar warnings were suppressed)"));
         nextNanos = now + QUIET_NANOS;
         suppressed = 0;

@@ -1,12 +1,12 @@
 package io.ringsim.network.remote;
 
+import io.ringsim.network.guard.ThrottledLog;
 import io.ringsim.network.wire.UnreadableException;
 import io.ringsim.ring.NodeId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 
 /** The inboxes of the nodes on this host, and their connections to nodes on other hosts. */
 final class Connections {
@@ -14,13 +14,13 @@ final class Connections {
 
     private record Name(NodeId local, NodeId remote, String channel) {}
 
-    private final Logger log;
+    private final ThrottledLog log;
     private final Map<PortName, Port<?>> ports = new LinkedHashMap<>();
 
     /** Closed connections stay in the map until their host connection closes, so that late messages are recognised. */
     private final Map<Name, PeerConnection> connections = new LinkedHashMap<>();
 
-    Connections(Logger log) {
+    Connections(ThrottledLog log) {
         this.log = log;
     }
 
@@ -89,7 +89,7 @@ final class Connections {
         try {
             port.deliver(message);
         } catch (UnreadableException e) {
-            log.warn("rejected a message from {} to {}: {}", message.from(), message.to(), e.getMessage());
+            log.warn("rejected a message from " + message.from() + " to " + message.to() + ": " + e.getMessage());
             lose(connection, message.to() + " rejected a message: " + e.getMessage());
         }
     }
@@ -102,7 +102,7 @@ final class Connections {
         try {
             port.deliver(message);
         } catch (UnreadableException e) {
-            log.warn("rejected a datagram from {} on {}: {}", message.from(), hostConnection, e.getMessage());
+            log.warn("rejected a datagram from " + message.from() + " on " + hostConnection + ": " + e.getMessage());
         }
     }
 

@@ -13,6 +13,7 @@ import akka.actor.typed.javadsl.Receive;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Bytes;
 import io.ringsim.network.MemoryBudget;
+import io.ringsim.network.guard.ThrottledLog;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import java.util.LinkedHashMap;
@@ -75,6 +76,8 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
     /** The size of the queues of all hosts together, above which they take no more than their guaranteed bytes. */
     private final long sharedQueueBytes;
 
+    private final ThrottledLog rejections;
+
     private final String network;
     private final HostNetworkSettings settings;
     private final boolean canWatchRemote;
@@ -125,7 +128,9 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
         this.bodyBytesMax = bodyBytesMax;
         this.settings = settings;
         this.canWatchRemote = canWatchRemote;
-        this.connections = new Connections(context.getLog());
+        this.rejections =
+                new ThrottledLog(line -> context.getLog().warn("{}", line), Clock.of(context.getSystem())::nanos);
+        this.connections = new Connections(rejections);
     }
 
     @Override
@@ -170,7 +175,7 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
             var reason = message.kind() + " is " + message.body().size()
                     + " bytes, but the limit for a message between hosts is " + settings.messageBytesMax()
                     + ": request fewer rows per page";
-            getContext().getLog().warn("dropped a message from {} to {}: {}", message.from(), message.to(), reason);
+            rejections.warn("dropped a message from " + message.from() + " to " + message.to() + ": " + reason);
             connections.reject(message, reason);
             return this;
         }
@@ -248,12 +253,8 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
     private Behavior<Command> onHello(Frame.Hello hello) {
         if (hello.version() != Frame.VERSION) {
             var reason = versionMismatch(hello.version());
-            getContext()
-                    .getLog()
-                    .warn(
-                            "rejected the connection from {}: {}",
-                            hello.service().path().address(),
-                            reason);
+            rejections.warn(
+                    "rejected the connection from " + hello.service().path().address() + ": " + reason);
             hello.service().tell(new Frame.Goodbye(hello.number(), reason));
             return this;
         }
@@ -297,9 +298,7 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
 
     private Behavior<Command> onUnreadable(Frame.Unreadable frame) {
         var line = byNumber.get(frame.connectionId());
-        getContext()
-                .getLog()
-                .warn("rejected a frame from {}: {}", line == null ? "an unknown host" : line, frame.reason());
+        rejections.warn("rejected a frame from " + (line == null ? "an unknown host" : line) + ": " + frame.reason());
         if (line != null) {
             end(line, localAddress() + " rejected a frame: " + frame.reason());
         }
