@@ -18,6 +18,9 @@ import java.util.concurrent.atomic.AtomicLong;
 final class RealFile implements DiskFile {
     private static final int WINDOW = 1 << 30;
 
+    /** The JDK copies a write from the heap into a direct buffer of its size, which the thread then keeps. */
+    private static final int MAX_WRITE = 1 << 20;
+
     /** The mapped bytes of the files that this process has closed since it last requested a garbage collection. */
     private static final AtomicLong CLOSED_BYTES = new AtomicLong();
 
@@ -111,7 +114,9 @@ final class RealFile implements DiskFile {
         try {
             long at = position;
             while (from.hasRemaining()) {
-                at += channel.write(from, at);
+                int written = channel.write(from.slice(from.position(), Math.min(from.remaining(), MAX_WRITE)), at);
+                from.position(from.position() + written);
+                at += written;
             }
         } catch (IOException failed) {
             throw RealDisk.failure(path, failed);

@@ -21,16 +21,20 @@ import com.datastax.oss.protocol.internal.response.Event;
 import com.datastax.oss.protocol.internal.response.event.SchemaChangeEvent;
 import io.ringsim.cql.system.CqlClusterInfo;
 import io.ringsim.network.guard.ConnectionSlots;
+import io.ringsim.network.guard.ProcessLimits;
 import io.ringsim.node.Node;
 import io.ringsim.runtime.Stages;
 import io.ringsim.spi.BlockingIo;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -45,6 +49,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
     private static final int MAX_QUEUED_EVENTS = 256;
+
+    /** The connections of all servers of an actor system, which share the resources of its process. */
+    private static final Map<Object, AtomicInteger> CONNECTIONS_BY_SYSTEM =
+            Collections.synchronizedMap(new WeakHashMap<>());
 
     public sealed interface Command {}
 
@@ -91,6 +99,7 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
     private final CopyOnWriteArrayList<EventSubscription> feeds = new CopyOnWriteArrayList<>();
     private final List<Supplier<Map<String, Object>>> clients = new CopyOnWriteArrayList<>();
     private final InFlightBytes inFlightBytes;
+    private final AtomicInteger hostConnections;
     private final ConnectionSlots beforeLogin = new ConnectionSlots(CqlServerLimits.LOGIN_CONNECTIONS);
     private final RejectionLog rejectionLog = new RejectionLog();
     private final List<Event> heldEvents = new ArrayList<>();
@@ -116,6 +125,8 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
         this.clusterInfo = clusterInfo;
         this.interceptor = interceptor;
         this.access = access;
+        this.hostConnections = CONNECTIONS_BY_SYSTEM.computeIfAbsent(
+                context.getSystem().classicSystem(), system -> new AtomicInteger());
         this.statusSubscriber = statusSubscriber;
         this.inFlightBytes = new InFlightBytes(access.limits().bytes());
         this.materializer = Materializer.createMaterializer(context);
@@ -303,9 +314,12 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
             Runnable onReady) {
         var from = client.remoteAddress().getAddress();
         var limits = access.limits();
-        if (feeds.size() >= limits.connections()) {
+        boolean isProcessFull = hostConnections.get() >= ProcessLimits.CURRENT.clientConnections();
+        if (isProcessFull || feeds.size() >= limits.connections()) {
             rejectionLog.logDisconnect(
-                    from.getHostAddress(), "the connection limit is reached (" + feeds.size() + " open connections)");
+                    from.getHostAddress(),
+                    "the connection limit is reached (" + feeds.size() + " open connections)"
+                            + (isProcessFull ? "; raise ulimit -n, the heap or the direct memory" : ""));
             return Flow.of(ByteString.class)
                     .completionTimeout(limits.stallTimeout())
                     .take(1)
@@ -315,6 +329,7 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
         var framing = new ConnectionCodec(limits.frame());
         var feed = new EventSubscription(events.first(), framing);
         feeds.add(feed);
+        hostConnections.incrementAndGet();
         var requests = new RequestExecutor(service, cache, timestamps, interceptor, authorizer);
         var tracer = new Tracer(service, timestamps, from);
         var connection = new CqlConnection(requests, tracer, feed, framing, authenticator, from.getHostAddress());
@@ -332,6 +347,7 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
                 .merge(events.second(), true)
                 .watchTermination((nothing, ended) -> Stages.direct(ended).whenComplete((done, failure) -> {
                     feeds.remove(feed);
+                    hostConnections.decrementAndGet();
                     clients.remove(description);
                 }));
     }

@@ -18,9 +18,9 @@ public final class ConnectionSlots {
     private final Map<String, LinkedHashSet<Slot>> byAddress = new LinkedHashMap<>();
     private int size;
 
-    /** Creates an empty set for at most {@code limit} connections. */
+    /** Creates an empty set for at most {@code limit} connections, or fewer if the {@link ProcessLimits} require it. */
     public ConnectionSlots(int limit) {
-        this.limit = limit;
+        this.limit = (int) Math.min(limit, ProcessLimits.CURRENT.pendingConnections());
     }
 
     /** The place of one connection in the set. */

@@ -34,4 +34,10 @@ class ConnectionSlotsTest {
         assertThat(closed).containsExactly("a");
         assertThat(first.release()).isFalse();
     }
+
+    @Test
+    void theScarcestResourceLimitsTheConnections() {
+        assertThat(new ProcessLimits(1_024, 8L << 30).clientConnections()).isEqualTo(512);
+        assertThat(new ProcessLimits(100_000, 64 << 20).clientConnections()).isEqualTo(256);
+    }
 }

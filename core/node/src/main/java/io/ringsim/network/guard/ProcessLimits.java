@@ -1,0 +1,48 @@
+package io.ringsim.network.guard;
+
+import com.sun.management.HotSpotDiagnosticMXBean;
+import com.sun.management.UnixOperatingSystemMXBean;
+import io.ringsim.runtime.RealWorld;
+import java.lang.management.ManagementFactory;
+
+/**
+ * The resources of a process, and the numbers of connections that leave enough of them to storage and peers.
+ *
+ * @param fileDescriptors the limit on open files and sockets
+ * @param memoryBytes the smaller of the maximum heap and the maximum direct memory
+ */
+@RealWorld("reads the limits of the operating system and the JVM")
+public record ProcessLimits(long fileDescriptors, long memoryBytes) {
+    /** The limits of this JVM. */
+    public static final ProcessLimits CURRENT = read();
+
+    /** Twice the direct buffer that Akka's TCP holds for a client that does not read. */
+    private static final int CONNECTION_BYTES = 256 << 10;
+
+    private static ProcessLimits read() {
+        long descriptors = Long.MAX_VALUE;
+        long heap = Runtime.getRuntime().maxMemory();
+        try {
+            if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+                    && unix.getMaxFileDescriptorCount() > 0) {
+                descriptors = unix.getMaxFileDescriptorCount();
+            }
+            var options = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+            long direct =
+                    Long.parseLong(options.getVMOption("MaxDirectMemorySize").getValue());
+            return new ProcessLimits(descriptors, direct == 0 ? heap : Math.min(heap, direct));
+        } catch (LinkageError | RuntimeException unsupported) { // not HotSpot, or without the module jdk.management
+            return new ProcessLimits(descriptors, heap);
+        }
+    }
+
+    /** Returns the maximum number of CQL connections of all nodes in the process. */
+    public long clientConnections() {
+        return Math.min(fileDescriptors / 2, memoryBytes / CONNECTION_BYTES);
+    }
+
+    /** Returns the maximum size of each {@link ConnectionSlots}. */
+    public long pendingConnections() {
+        return Math.max(1, Math.min(fileDescriptors / 16, clientConnections() / 2));
+    }
+}
