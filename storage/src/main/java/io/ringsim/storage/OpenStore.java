@@ -20,6 +20,7 @@ import io.ringsim.storage.disk.DiskTime;
 import io.ringsim.storage.engine.ExecutorIo;
 import io.ringsim.storage.engine.PendingWrite;
 import io.ringsim.storage.engine.StorageEngine;
+import io.ringsim.storage.memtable.Memtable;
 import io.ringsim.storage.table.Io;
 import java.io.IOException;
 import java.time.Duration;
@@ -124,7 +125,11 @@ final class OpenStore {
             apply.replyTo().tell(new LocalStore.Refused(new Rejection.Overloaded("Too many writes wait for the disk")));
             return Behaviors.same();
         }
-        long bytes = MemoryBudget.REQUEST_BYTES + apply.mutation().dataSize();
+        long bytes = MemoryBudget.REQUEST_BYTES
+                + apply.mutation().dataSize()
+                + apply.mutation().updates().stream()
+                        .mapToLong(update -> Memtable.cellOverhead(update.partition()))
+                        .sum();
         pendingWrites.add(bytes);
         writes.submit(leaveStage -> executor.execute(() -> {
             Runnable ended = () -> {

@@ -30,6 +30,10 @@ public final class Memtable {
 
     private static final long ROW_OVERHEAD = 200;
     private static final long INDEX_ENTRY_OVERHEAD = 64;
+    private static final long CELL_OVERHEAD = 128;
+
+    /** The number of plain cells in a row that count only with their data. */
+    private static final int FREE_CELLS = 4;
 
     private final TableMetadata table;
     private final Partitions partitions;
@@ -90,7 +94,7 @@ public final class Memtable {
 
     /** Merges an update like {@link #put(Partition)}, and reports the merge to an observer. */
     public long put(Partition update, MergeObserver observer) {
-        long grown = partitions.put(update, observer);
+        long grown = partitions.put(update, observer) + cellOverhead(update);
         long timestamp = oldest(update);
         if (timestamp < minTimestamp.get()) {
             minTimestamp.accumulateAndGet(timestamp, Math::min);
@@ -208,5 +212,25 @@ public final class Memtable {
     /** Returns the estimated heap size of a partition in bytes, including object overhead. */
     static long footprint(Partition partition) {
         return PARTITION_OVERHEAD + partition.dataSize() + (partition.rowCount() - 1) * ROW_OVERHEAD;
+    }
+
+    /**
+     * Returns the heap, in bytes, of an update's collection elements, range tombstones and cells of wide rows, which can
+     * be many times their data size. A memtable counts it until the flush, even if the cells are overwritten.
+     */
+    public static long cellOverhead(Partition update) {
+        long bytes = 0;
+        for (var range : update.rangeTombstones()) {
+            bytes += ROW_OVERHEAD
+                    + range.slice().from().clustering().size()
+                    + range.slice().to().clustering().size();
+        }
+        for (int i = -1; i < update.rowCount(); i++) {
+            var row = i < 0 ? update.staticRow() : update.row(i);
+            for (int cell = 0; cell < row.size(); cell++) {
+                bytes += cell >= FREE_CELLS || row.cell(cell).isElement() ? CELL_OVERHEAD : 0;
+            }
+        }
+        return bytes;
     }
 }

@@ -72,7 +72,7 @@ final class TableChanges {
                                 + " remains when all its values are null. Remove the option to get the same behavior in Cassandra.")
                 : List.<String>of();
         return SchemaChange.of(
-                schema.with(define(id, columns, List.of(), properties)),
+                UserTypeDefinitions.checked(schema.with(define(id, columns, List.of(), properties)), id.keyspace()),
                 "CREATED",
                 TARGET,
                 id.keyspace(),
@@ -142,7 +142,12 @@ final class TableChanges {
                 table.id(), changed.metadata(), changed.columns(), changed.indexes(), changed.properties());
         return updated.equals(table)
                 ? SchemaChange.NO_CHANGE
-                : SchemaChange.of(schema.with(updated), "UPDATED", TARGET, id.keyspace(), id.table());
+                : SchemaChange.of(
+                        UserTypeDefinitions.checked(schema.with(updated), id.keyspace()),
+                        "UPDATED",
+                        TARGET,
+                        id.keyspace(),
+                        id.table());
     }
 
     /** Returns the table's properties with a {@link DroppedColumn} entry added for each removed column. */

@@ -5,6 +5,7 @@ import static io.ringsim.cql.response.CqlError.invalid;
 
 import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.schema.Catalog;
+import io.ringsim.cql.schema.CqlTypeResolver;
 import io.ringsim.cql.syntax.CqlStatementParser;
 import io.ringsim.cql.syntax.QualifiedName;
 import io.ringsim.cql.syntax.Statement;
@@ -47,32 +48,38 @@ final class TypeChanges {
             return SchemaChange.NO_CHANGE;
         }
         var fields = new ArrayList<UserType.Field>();
+        var types = UserTypeDefinitions.of(schema, keyspace);
         for (var field : create.fields()) {
             check(
                     fields.stream().noneMatch(each -> each.name().equals(field.name())),
                     "Duplicate field name '" + field.name() + "' in type '" + name + "'");
-            add(fields, keyspace, name, field);
+            add(fields, types, name, field);
         }
         return changed(keyspace, name, fields, "CREATED");
     }
 
-    private void add(List<UserType.Field> fields, String keyspace, String name, Statement.ColumnSpec field) {
+    private void add(List<UserType.Field> fields, CqlTypeResolver types, String name, Statement.ColumnSpec field) {
         boolean isUserType = field.type().parts().isEmpty()
                 && SimpleType.named(field.type().name()).isEmpty();
         check(!isUserType, "A user type cannot contain non-frozen UDTs");
-        var type = UserTypeDefinitions.of(schema, keyspace).of(field.type());
+        var type = types.of(field.type());
         check(type != SimpleType.COUNTER, "A user type cannot contain counters");
         check(!(type instanceof UserType) || !type.isMultiCell(), "A user type cannot contain non-frozen UDTs");
         check(
                 fields.stream().noneMatch(each -> each.name().equals(field.name())),
-                "Cannot add field " + field.name() + " to type " + keyspace + "." + name + ": a field with name "
-                        + field.name() + " already exists");
+                "Cannot add field " + field.name() + " to type " + types.keyspace() + "." + name
+                        + ": a field with name " + field.name() + " already exists");
         fields.add(new UserType.Field(field.name(), type));
     }
 
     private SchemaChange changed(String keyspace, String name, List<UserType.Field> fields, String change) {
         return SchemaChange.of(
-                schema.with(UserTypeDefinitions.describe(keyspace, name, fields)), change, TARGET, keyspace, name);
+                UserTypeDefinitions.checked(
+                        schema.with(UserTypeDefinitions.describe(keyspace, name, fields)), keyspace),
+                change,
+                TARGET,
+                keyspace,
+                name);
     }
 
     SchemaChange alter(Statement.AlterType alter) {
@@ -92,8 +99,9 @@ final class TypeChanges {
                                     each.name().equals(adds.columns().get(0).name()))) {
                 return SchemaChange.NO_CHANGE;
             }
+            var types = UserTypeDefinitions.of(schema, keyspace);
             adds.columns().forEach(field -> {
-                add(fields, keyspace, name, field);
+                add(fields, types, name, field);
                 checkNewField(
                         keyspace,
                         name,

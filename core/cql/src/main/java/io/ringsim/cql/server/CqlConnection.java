@@ -198,7 +198,7 @@ final class CqlConnection {
             pending = completed(errorResponse(e));
         }
         // Encoding the response can also fail, hence the second error handler.
-        return pending.exceptionally(CqlConnection::errorResponse)
+        return pending.exceptionally(this::errorResponse)
                 .thenApply(response -> framing.encode(version, stream, response))
                 .exceptionally(thrown -> framing.encode(version, stream, errorResponse(thrown)));
     }
@@ -224,7 +224,7 @@ final class CqlConnection {
     }
 
     /** Returns the error response for an exception. Logs the exception unless the client caused it. */
-    private static CqlResponse errorResponse(Throwable thrown) {
+    private CqlResponse errorResponse(Throwable thrown) {
         var cause = thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
         if (cause instanceof CqlError rejection) {
             var response = rejection.response();
@@ -236,7 +236,8 @@ final class CqlConnection {
         } else if (cause instanceof TimeoutException) { // A running node always replies. Cassandra uses this code too.
             return error(ErrorCode.OVERLOADED, "Server is shutting down");
         }
-        LOG.error("Unexpected exception during request; this is a bug in RingSim", cause);
+        requests.bugLog()
+                .warn("Unexpected exception during request; this is a bug in RingSim", line -> LOG.error(line, cause));
         return error(ErrorCode.SERVER_ERROR, String.valueOf(cause));
     }
 
@@ -277,7 +278,7 @@ final class CqlConnection {
                 ? tracer.executeTraced(
                         frame.message,
                         text,
-                        trace -> execution.apply(Optional.of(trace)).exceptionally(CqlConnection::errorResponse))
+                        trace -> execution.apply(Optional.of(trace)).exceptionally(this::errorResponse))
                 : execution.apply(Optional.empty());
     }
 

@@ -14,10 +14,12 @@ import akka.util.ByteString;
 import com.datastax.oss.protocol.internal.ProtocolConstants.ErrorCode;
 import io.ringsim.cql.response.CqlError;
 import io.ringsim.network.MemoryBudget;
+import io.ringsim.runtime.Stages;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.function.Consumer;
+import scala.jdk.javaapi.FutureConverters;
 
 /**
  * The Akka Streams stage that turns a client's bytes into response frames, which may complete out of order. The stage
@@ -82,8 +84,8 @@ final class CqlConnectionStage extends GraphStage<FlowShape<ByteString, ByteStri
         }
     }
 
-    /** A request with the bytes that it counts for, and its response. */
-    private record CompletedRequest(ByteString frame, long bytes, ByteString answer) {}
+    /** The bytes that a request counts for, and its response. */
+    private record CompletedRequest(long bytes, ByteString answer) {}
 
     private final class Logic extends TimerGraphStageLogic implements InHandler, OutHandler, InFlightBytes.Holder {
         private static final String TIMEOUT_CHECK = "look";
@@ -154,16 +156,31 @@ final class CqlConnectionStage extends GraphStage<FlowShape<ByteString, ByteStri
         private void onResponse(CompletedRequest completed) {
             inFlight--;
             adjustHeldBytes(-completed.bytes());
-            // A small request can have a large response, and many may have been admitted before the first one ended.
-            boolean isShed = completed.answer().size() > LARGE_RESPONSE_BYTES && inFlightBytes.isFull();
-            add(
-                    isShed
-                            ? connection.reject(
-                                    completed.frame(),
-                                    ErrorCode.OVERLOADED,
-                                    "Server is in overloaded state. Too many unread responses")
-                            : completed.answer());
+            add(completed.answer());
             advance();
+        }
+
+        /** Passes a response to the stage, from any thread. A large response counts while it waits for the stage. */
+        private void deliver(ByteString frame, long bytes, ByteString answer) {
+            if (answer.size() <= LARGE_RESPONSE_BYTES) {
+                responseCallback.invoke(new CompletedRequest(bytes, answer));
+            } else if (inFlightBytes.isFull()) {
+                // A small request can have a large response, and many may have been admitted before the first one
+                // ended.
+                deliver(
+                        frame,
+                        bytes,
+                        connection.reject(
+                                frame,
+                                ErrorCode.OVERLOADED,
+                                "Server is in overloaded state. Too many unread responses"));
+            } else {
+                int size = answer.size();
+                inFlightBytes.add(size);
+                Stages.direct(FutureConverters.asJava(
+                                responseCallback.invokeWithFeedback(new CompletedRequest(bytes, answer))))
+                        .whenComplete((done, stopped) -> inFlightBytes.add(-size));
+            }
         }
 
         private void add(ByteString answer) {
@@ -299,7 +316,7 @@ final class CqlConnectionStage extends GraphStage<FlowShape<ByteString, ByteStri
             }
             pending.whenComplete((frames, failure) -> {
                 if (failure == null) {
-                    responseCallback.invoke(new CompletedRequest(frame, bytes, frames));
+                    deliver(frame, bytes, frames);
                 } else {
                     failed.invoke(failure);
                 }

@@ -45,6 +45,12 @@ final class PreparedCache {
         if (byId.put(id, entry) == null) {
             long length = entry.text().length();
             bytes += ENTRY_BYTES + length + Math.min(length * BYTES_PER_CHARACTER, MAX_TREE_BYTES);
+            for (var variable : entry.prepared().variables()) {
+                bytes += variable.name().length() + variable.type().heapBytes();
+            }
+            for (var column : entry.prepared().columns()) {
+                bytes += column.type().heapBytes();
+            }
         }
     }
 

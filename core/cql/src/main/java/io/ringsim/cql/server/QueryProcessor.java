@@ -8,6 +8,7 @@ import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.RequestTrace;
 import io.ringsim.client.TracedRequest;
 import io.ringsim.cql.response.CqlResponse;
+import io.ringsim.cql.response.StatementBudget;
 import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.statement.Prepared;
 import io.ringsim.cql.statement.StatementStep;
@@ -16,6 +17,8 @@ import io.ringsim.cql.system.CqlClusterInfo;
 import io.ringsim.cql.system.CqlServerInfo;
 import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.TableId;
+import io.ringsim.network.MemoryBudget;
+import io.ringsim.network.guard.ThrottledLog;
 import io.ringsim.node.ClientCommand;
 import io.ringsim.node.Node;
 import io.ringsim.runtime.Clock;
@@ -27,6 +30,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
+import org.slf4j.LoggerFactory;
 
 /**
  * The CQL server's interface to its node. Prepares statements against the node's current schema, and executes their
@@ -51,6 +56,8 @@ final class QueryProcessor {
     private final ActorRef<Node.Command> node;
     private final StatementPreparer statements;
     private final CqlClusterInfo clusterInfo;
+    private final MemoryBudget statementMemory;
+    private final ThrottledLog bugLog;
     private CompletableFuture<Boolean> catchingUp = CompletableFuture.completedFuture(true);
 
     QueryProcessor(
@@ -61,12 +68,19 @@ final class QueryProcessor {
             Node.State state) {
         this.system = system;
         this.node = node;
+        this.bugLog = new ThrottledLog(LoggerFactory.getLogger(QueryProcessor.class)::error, Clock.of(system)::nanos);
+        this.statementMemory = new MemoryBudget(2 * MemoryBudget.share(system));
         this.clusterInfo = clusterInfo;
         this.statements = new StatementPreparer(clusterInfo, server, state);
     }
 
     void updateState(Node.State state) {
         statements.updateState(state);
+    }
+
+    /** Returns the throttle for unexpected exceptions, which all connections of the node share. */
+    ThrottledLog bugLog() {
+        return bugLog;
     }
 
     CqlClusterInfo clusterInfo() {
@@ -104,6 +118,23 @@ final class QueryProcessor {
      */
     boolean isFullyQualified(String text) {
         return statements.isFullyQualified(text);
+    }
+
+    /** Runs a statement with a new budget, which is closed after the dependent stages have encoded the response. */
+    CompletionStage<CqlResponse> withBudget(Function<StatementBudget, CompletionStage<CqlResponse>> execution) {
+        var budget = new StatementBudget(statementMemory);
+        var result = new CompletableFuture<CqlResponse>();
+        CompletionStage<CqlResponse> running =
+                CompletableFuture.completedFuture(budget).thenCompose(execution);
+        running.whenComplete((response, failure) -> {
+            if (failure == null) {
+                result.complete(response);
+            } else {
+                result.completeExceptionally(failure);
+            }
+            budget.close();
+        });
+        return result;
     }
 
     /** Executes a step and its successors until one produces the response. */

@@ -13,6 +13,7 @@ import io.ringsim.client.RequestTrace;
 import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.response.CqlResponse;
 import io.ringsim.cql.response.InvalidRequestException;
+import io.ringsim.cql.response.StatementBudget;
 import io.ringsim.cql.statement.BoundStatement;
 import io.ringsim.cql.statement.ConsistencyCodes;
 import io.ringsim.cql.statement.ExecutionOptions;
@@ -26,6 +27,7 @@ import io.ringsim.cql.syntax.Statement.BatchKind;
 import io.ringsim.cql.term.Value;
 import io.ringsim.cql.term.Variables;
 import io.ringsim.data.Bytes;
+import io.ringsim.network.guard.ThrottledLog;
 import io.ringsim.probe.Probe;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -46,6 +48,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class RequestExecutor {
     private static final int MAX_MARKERS = 0xFFFF;
+
+    /** The estimated heap of a value in a syntax tree and its plan. */
+    private static final int PLAN_BYTES_PER_VALUE = 256;
 
     private final QueryProcessor node;
     private final PreparedCache cache;
@@ -157,13 +162,19 @@ final class RequestExecutor {
             Prepared statement,
             QueryOptions options,
             Optional<RequestTrace> trace) {
-        var values = values(statement.variables(), options.positionalValues, options.namedValues);
-        var bound = new BoundStatement(text, parsed, keyspace, statement, request(options, values));
-        var batch = parsed instanceof Statement.Batch writes ? Optional.of(writes.kind()) : Optional.<BatchKind>empty();
-        return intercepted(
-                        List.of(bound), batch, bound.options(), traced(() -> statement.execute(bound.options()), trace))
-                .thenCompose(response ->
-                        applySideEffects(parsed, response.withWarnings(warnings(parsed, statement, options))));
+        return node.withBudget(budget -> {
+            var values = values(statement.variables(), options.positionalValues, options.namedValues, budget);
+            var bound = new BoundStatement(text, parsed, keyspace, statement, request(options, values, budget));
+            var batch =
+                    parsed instanceof Statement.Batch writes ? Optional.of(writes.kind()) : Optional.<BatchKind>empty();
+            return intercepted(
+                            List.of(bound),
+                            batch,
+                            bound.options(),
+                            traced(() -> statement.execute(bound.options()), trace))
+                    .thenCompose(response ->
+                            applySideEffects(parsed, response.withWarnings(warnings(parsed, statement, options))));
+        });
     }
 
     /** Superusers are exempt from guardrails, and so are all clients without authentication ({@code ClientState#isSuper}). */
@@ -189,7 +200,7 @@ final class RequestExecutor {
                 : CompletableFuture.completedFuture(response);
     }
 
-    private ExecutionOptions request(QueryOptions options, List<Value> values) {
+    private ExecutionOptions request(QueryOptions options, List<Value> values, StatementBudget budget) {
         return new ExecutionOptions(
                 values,
                 options.consistency,
@@ -202,7 +213,8 @@ final class RequestExecutor {
                 timestamps,
                 login,
                 nowSeconds(options.flags, options.nowInSeconds),
-                node.clusterInfo().addresses());
+                node.clusterInfo().addresses(),
+                budget);
     }
 
     private long nowSeconds(int flags, int ofRequest) {
@@ -227,7 +239,10 @@ final class RequestExecutor {
     }
 
     private static List<Value> values(
-            List<Variables.Variable> variables, List<ByteBuffer> positional, Map<String, ByteBuffer> named) {
+            List<Variables.Variable> variables,
+            List<ByteBuffer> positional,
+            Map<String, ByteBuffer> named,
+            StatementBudget budget) {
         var values = new ArrayList<Value>();
         if (named.isEmpty()) {
             positional.forEach(value -> values.add(value(value)));
@@ -235,7 +250,11 @@ final class RequestExecutor {
             variables.stream()
                     .map(Variables.Variable::name)
                     .filter(named::containsKey)
-                    .forEach(name -> values.add(value(named.get(name))));
+                    .forEach(name -> {
+                        var value = value(named.get(name)); // each marker with this name gets a copy
+                        budget.charge(value.bytes().size(), "named values");
+                        values.add(value);
+                    });
         }
         return Variables.bound(variables, values);
     }
@@ -350,9 +369,11 @@ final class RequestExecutor {
             Object textOrId, List<ByteBuffer> values, @Nullable String batchKeyspace, ExecutionOptions batch) {
         Function<Prepared, ExecutionOptions> options = prepared -> {
             checkCount("There", prepared, values, Collections.emptyMap());
-            return batch.withValues(values(prepared.variables(), values, Collections.emptyMap()));
+            return batch.withValues(values(prepared.variables(), values, Collections.emptyMap(), batch.budget()));
         };
         if (textOrId instanceof String text) {
+            batch.budget()
+                    .charge(PLAN_BYTES_PER_VALUE * (1 + StatementBudget.valueCount(text)), "unprepared statements");
             var parsed = node.parse(text);
             return keyspace(batchKeyspace)
                     .thenCompose(keyspace -> preparedAndAuthorized(parsed, keyspace)
@@ -369,6 +390,10 @@ final class RequestExecutor {
     }
 
     CompletionStage<CqlResponse> batch(Batch batch, Optional<RequestTrace> trace) {
+        return node.withBudget(budget -> batch(batch, trace, budget));
+    }
+
+    private CompletionStage<CqlResponse> batch(Batch batch, Optional<RequestTrace> trace, StatementBudget budget) {
         var request = new ExecutionOptions(
                 List.of(),
                 batch.consistency,
@@ -381,7 +406,8 @@ final class RequestExecutor {
                 timestamps,
                 login,
                 nowSeconds(batch.flags, batch.nowInSeconds),
-                node.clusterInfo().addresses());
+                node.clusterInfo().addresses(),
+                budget);
         CompletionStage<List<BoundStatement>> entries = CompletableFuture.completedFuture(new ArrayList<>());
         for (int i = 0; i < batch.queriesOrIds.size(); i++) {
             var given = batch.queriesOrIds.get(i);
@@ -404,5 +430,9 @@ final class RequestExecutor {
 
     Optional<Login> login() {
         return login;
+    }
+
+    ThrottledLog bugLog() {
+        return node.bugLog();
     }
 }

@@ -74,7 +74,13 @@ record Aggregate(CqlType type, Expression of, Kind kind) {
         private long count;
 
         void add(EvaluationScope row) {
-            var next = of.compute(row);
+            long mark = row.budget().used();
+            add(kind == Kind.SUM || kind == Kind.AVG ? of.computeArgument(row) : of.compute(row));
+            row.budget().resetTo(mark);
+            row.budget().charge(sum.heapBytes() + value.bytes().size(), "aggregates");
+        }
+
+        private void add(Value next) {
             if (!next.isPresent()) {
                 return;
             }

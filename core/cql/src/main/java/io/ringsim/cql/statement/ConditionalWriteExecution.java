@@ -159,6 +159,7 @@ final class ConditionalWriteExecution {
      * An exception is saved and rethrown when the outcome arrives.
      */
     private Optional<Mutation> decide(Partition current, long ballot) {
+        long mark = request.budget().used();
         try {
             // A partition deletion takes one microsecond less.
             return changes(
@@ -170,6 +171,8 @@ final class ConditionalWriteExecution {
 
             deferredError = Optional.of(e);
             return Optional.empty();
+        } finally {
+            request.budget().resetTo(mark); // a contended round decides again
         }
     }
 
@@ -230,6 +233,7 @@ final class ConditionalWriteExecution {
                 var scope = RowScope.of(request.scope(), request.nowSeconds(), table, decided.current(), row);
                 var values = new ArrayList<>(List.of(applied(false)));
                 columns.forEach(column -> values.add(isRead(column) ? scope.column(column) : Value.NULL));
+                request.budget().charge(scope.heapBytes(), "its result");
                 rows.add(values);
             }
         }

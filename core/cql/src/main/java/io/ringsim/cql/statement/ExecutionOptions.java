@@ -1,5 +1,6 @@
 package io.ringsim.cql.statement;
 
+import io.ringsim.cql.response.StatementBudget;
 import io.ringsim.cql.term.EvaluationScope;
 import io.ringsim.cql.term.Value;
 import io.ringsim.ring.NodeId;
@@ -20,6 +21,7 @@ import java.util.function.Function;
  * @param login the authenticated user; empty for an anonymous client
  * @param nowSeconds the time of the request in seconds since the epoch, from which TTLs count and by which they expire
  * @param addresses returns the CQL address of a node, for errors that name replicas
+ * @param budget the memory budget, which all statements of a batch share
  */
 public record ExecutionOptions(
         List<Value> values,
@@ -31,7 +33,8 @@ public record ExecutionOptions(
         EvaluationScope.TimeSource moment,
         Optional<Login> login,
         long nowSeconds,
-        Function<NodeId, Optional<InetSocketAddress>> addresses) {
+        Function<NodeId, Optional<InetSocketAddress>> addresses,
+        StatementBudget budget) {
     public ExecutionOptions {
         values = List.copyOf(values);
     }
@@ -56,11 +59,12 @@ public record ExecutionOptions(
                 moment,
                 login,
                 moment.seconds(),
-                node -> Optional.empty());
+                node -> Optional.empty(),
+                new StatementBudget());
     }
 
     EvaluationScope scope() {
-        return new EvaluationScope.RequestScope(values, moment);
+        return new EvaluationScope.RequestScope(values, moment, budget);
     }
 
     /** Returns a copy with a different default write timestamp, in microseconds. */
@@ -75,13 +79,14 @@ public record ExecutionOptions(
                 moment,
                 login,
                 nowSeconds,
-                addresses);
+                addresses,
+                budget);
     }
 
     /** Returns a copy with different bound values. */
     public ExecutionOptions withValues(List<Value> others) {
         return new ExecutionOptions(
-                others, level, serial, pageSize, pagingState, timestamp, moment, login, nowSeconds, addresses);
+                others, level, serial, pageSize, pagingState, timestamp, moment, login, nowSeconds, addresses, budget);
     }
 
     long timestampOrNow() {

@@ -3,6 +3,7 @@ package io.ringsim.cql.statement;
 import static io.ringsim.cql.response.CqlError.check;
 
 import io.ringsim.cql.response.CqlError;
+import io.ringsim.cql.response.StatementBudget;
 import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.syntax.Term;
@@ -66,7 +67,7 @@ final class KeyTokens {
                 ? ""
                 : column.type() instanceof SimpleType simple
                         ? ValueText.print(simple, value)
-                        : JsonValues.print(column.type(), value);
+                        : JsonValues.print(column.type(), value, new StatementBudget());
     }
 
     /** Prepares a {@code token(...)} call, which takes one argument per partition key column. */

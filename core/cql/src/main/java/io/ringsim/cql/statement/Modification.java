@@ -89,6 +89,7 @@ record Modification(
         return keys(request).stream()
                 .map(key ->
                         new PartitionQuery(table.id(), key, slices, List.of(), false, limit).at(request.nowSeconds()))
+                .map(query -> QueryPager.charged(query, request.scope()))
                 .toList();
     }
 

@@ -4,6 +4,7 @@ import static io.ringsim.cql.response.CqlError.check;
 import static io.ringsim.cql.response.CqlError.invalid;
 
 import io.ringsim.cql.response.CqlError;
+import io.ringsim.cql.response.StatementBudget;
 import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.schema.Column.Kind;
 import io.ringsim.cql.schema.CqlTable;
@@ -83,21 +84,24 @@ final class ModificationPlanner {
     private Expression ofJson(Expression json, Column column, Value defaultValue) {
         return Expression.of(column.type(), scope -> {
             try {
-                var columns = JsonValues.columns(json.compute(scope).bytes().toUtf8());
+                var columns =
+                        JsonValues.columns(json.computeArgument(scope).bytes().toUtf8());
                 for (var name : columns.keySet()) {
                     check(table.find(name).isPresent(), "JSON values map contains unrecognized column: " + name);
                 }
                 var given = columns.get(column.name());
-                return given == null ? defaultValue : Value.of(given.map(value -> decode(column, value)));
+                return given == null
+                        ? defaultValue
+                        : Value.of(given.map(value -> decode(column, value, scope.budget())));
             } catch (InvalidValueException e) {
                 throw invalid(String.valueOf(e.getMessage()));
             }
         });
     }
 
-    private static Bytes decode(Column column, Object value) {
+    private static Bytes decode(Column column, Object value, StatementBudget budget) {
         try {
-            return JsonValues.of(column.type(), value);
+            return JsonValues.of(column.type(), value, budget);
         } catch (InvalidValueException e) {
             throw invalid("Error decoding JSON value for " + column.name() + ": " + e.getMessage());
         }

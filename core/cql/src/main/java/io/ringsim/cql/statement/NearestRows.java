@@ -3,7 +3,6 @@ package io.ringsim.cql.statement;
 import static io.ringsim.cql.response.CqlError.check;
 
 import com.datastax.oss.protocol.internal.ProtocolConstants.ConsistencyLevel;
-import io.ringsim.cql.term.EvaluationScope;
 import io.ringsim.cql.term.Value;
 import io.ringsim.data.Bytes;
 import java.util.ArrayList;
@@ -22,7 +21,7 @@ final class NearestRows {
     private static final Comparator<Scored> BEST_FIRST =
             Comparator.comparingDouble(Scored::score).reversed().thenComparingLong(Scored::position);
 
-    private record Scored(float score, long position, EvaluationScope row) {}
+    private record Scored(float score, long position, RowScope row) {}
 
     private final SaiTerms terms;
     private final SelectClause selection;
@@ -31,6 +30,7 @@ final class NearestRows {
     private final int limit;
     private final TreeSet<Scored> best = new TreeSet<>(BEST_FIRST);
     private long offered;
+    private long bestBytes;
 
     NearestRows(SelectPlan plan, ExecutionOptions request, int limit, int perPartitionLimit) {
         check(
@@ -66,16 +66,19 @@ final class NearestRows {
         };
     }
 
-    void offer(EvaluationScope row) {
+    void offer(RowScope row) {
         var vector = row.column(terms.column());
         if (!vector.isPresent() || !terms.holdsVector(vector.bytes())) {
             return;
         }
         float score = terms.index().options().similarity().score(vector.bytes(), target);
         best.add(new Scored(score, offered++, row));
+        bestBytes += row.heapBytes();
         if (best.size() > limit) {
+            bestBytes -= best.last().row().heapBytes();
             best.pollLast();
         }
+        row.budget().charge(bestBytes, "the nearest rows");
     }
 
     /** Returns the result rows, nearest first. Rows with equal scores keep the order in which they were read. */

@@ -26,6 +26,9 @@ record PrimaryKeyRestrictions(
         List<Restriction> prefix,
         Optional<Restriction> range,
         List<Restriction> tuples) {
+    /** The estimated heap of a key, clustering or slice and of the objects that hold it, without its values. */
+    private static final long COMBINATION_BYTES = 256;
+
     static PrimaryKeyRestrictions of(CqlTable table, WhereClause where) {
         var keys = new ArrayList<Restriction>();
         for (var column : table.partitionKey()) {
@@ -90,11 +93,13 @@ record PrimaryKeyRestrictions(
         var all = List.of(List.<Bytes>of());
         for (var part : parts) {
             var values = part.values(scope);
+            scope.budget().charge(COMBINATION_BYTES * all.size() * values.size(), "the combinations of its IN values");
             var longer = new ArrayList<List<Bytes>>();
             for (var begin : all) {
                 for (var value : values) {
                     var next = new ArrayList<>(begin);
                     next.addAll(part.isMultiColumn() ? TupleSlices.parts(part, value) : List.of(value));
+                    scope.budget().charge(8L * next.size() + KeyTokens.length(next), "its key values");
                     longer.add(next);
                 }
             }
@@ -105,7 +110,9 @@ record PrimaryKeyRestrictions(
 
     /** Returns the selected clusterings in clustering order. All clustering columns must be restricted by EQ or IN. */
     List<Bytes> clusterings(EvaluationScope scope) {
+        long mark = scope.budget().used();
         combinations(prefix, scope).forEach(KeyTokens::checkLength);
+        scope.budget().resetTo(mark);
         return clusteringPrefixes(scope).stream()
                 .map(table.clusteringCodec()::of)
                 .toList();
@@ -133,6 +140,7 @@ record PrimaryKeyRestrictions(
             range.ifPresent(ranges::add);
             return clusteringPrefixes(scope).stream()
                     .flatMap(parts -> TupleSlices.of(table, parts, ranges, scope).stream())
+                    .map(slice -> charged(slice, scope))
                     .toList();
         }
         return clusteringPrefixes(scope).stream()
@@ -141,11 +149,22 @@ record PrimaryKeyRestrictions(
                                 parts, bound(between, between.lower(), scope), bound(between, between.upper(), scope)))
                         .orElseGet(() -> Optional.of(names.startingWith(parts)))
                         .stream())
+                .map(slice -> charged(slice, scope))
                 .toList();
     }
 
     private static Optional<CompositeType.Bound> bound(
             Restriction of, Optional<Restriction.Bound> bound, EvaluationScope scope) {
         return bound.map(given -> new CompositeType.Bound(of.value(given, scope), given.isInclusive()));
+    }
+
+    private static Slice charged(Slice slice, EvaluationScope scope) {
+        scope.budget()
+                .charge(
+                        COMBINATION_BYTES
+                                + slice.from().clustering().size()
+                                + slice.to().clustering().size(),
+                        "clustering ranges");
+        return slice;
     }
 }

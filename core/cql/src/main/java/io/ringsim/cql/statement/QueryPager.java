@@ -5,6 +5,7 @@ import static io.ringsim.cql.response.CqlError.check;
 import com.datastax.oss.protocol.internal.response.error.ReadFailure;
 import io.ringsim.client.ReadOutcome;
 import io.ringsim.cql.response.CqlError;
+import io.ringsim.cql.response.StatementBudget;
 import io.ringsim.cql.term.EvaluationScope;
 import io.ringsim.cql.term.Expression;
 import io.ringsim.cql.term.Value;
@@ -15,6 +16,7 @@ import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.RangeQuery;
 import io.ringsim.data.Rejection;
 import io.ringsim.data.Row;
+import io.ringsim.network.MemoryBudget;
 import io.ringsim.node.ClientCommand;
 import io.ringsim.ring.NodeId;
 import java.nio.ByteBuffer;
@@ -70,7 +72,9 @@ final class QueryPager {
         this.plan = plan;
         this.request = request;
         this.scope = request.scope();
+        long mark = scope.budget().used();
         plan.where().checkValues(scope);
+        scope.budget().resetTo(mark);
         this.limit = limit(plan.limit());
         check(
                 plan.sorting().isEmpty()
@@ -173,13 +177,21 @@ final class QueryPager {
                 KeyTokens.decorate(plan.table(), last.key()), last.clustering(), Math.max(1, inPartition));
     }
 
+    /** Charges a read to the statement. Each read has its own copy of the slices and columns. */
+    static PartitionQuery charged(PartitionQuery query, EvaluationScope scope) {
+        long bytes = (long) StatementBudget.VALUE_BYTES * query.slices().size()
+                + 8L * query.columns().size();
+        scope.budget().charge(MemoryBudget.REQUEST_BYTES + bytes, "the partitions and rows that it reads");
+        return query;
+    }
+
     private void queryPartitions() {
         var slices = plan.restrictions().slices(scope);
         for (var bytes :
                 slices.isEmpty() ? List.<Bytes>of() : plan.restrictions().keys(scope)) {
             check(!bytes.isEmpty(), "Key may not be empty");
             var key = KeyTokens.decorate(plan.table(), bytes);
-            partitions.add(plan.partitionQuery(key, slices));
+            partitions.add(charged(plan.partitionQuery(key, slices), scope));
         }
         cursor.ifPresent(last -> {
             while (!partitions.isEmpty() && !partitions.element().key().bytes().equals(last.key())) {
@@ -370,6 +382,15 @@ final class QueryPager {
      * like a row that fails a filter.
      */
     private boolean consume(Partition partition, Row row, boolean isVisible) {
+        // Of all that is computed for a row, only the result remains.
+        long mark = scope.budget().used() - groups.responseBytes();
+        boolean isConsumed = evaluate(partition, row, isVisible);
+        scope.budget().resetTo(mark);
+        scope.budget().charge(groups.responseBytes(), "its result");
+        return isConsumed;
+    }
+
+    private boolean evaluate(Partition partition, Row row, boolean isVisible) {
         var read = RowScope.of(scope, request.nowSeconds(), plan.table(), partition, row);
         boolean matches = isVisible && plan.filters().stream().allMatch(filter -> filter.accepts(read));
         boolean begins = matches && groups.startsNewRow(read);

@@ -1,5 +1,6 @@
 package io.ringsim.cql.statement;
 
+import io.ringsim.cql.response.StatementBudget;
 import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.term.EvaluationScope;
 import io.ringsim.cql.term.Expression;
@@ -80,6 +81,14 @@ final class ResultSetBuilder {
         return bytes;
     }
 
+    /** Returns the heap of the finished rows and of the buffers that wrap their values in a response, in bytes. */
+    long responseBytes() {
+        return bytes
+                + (long) VALUE_OVERHEAD
+                        * finished.size()
+                        * selection.expressions().size();
+    }
+
     int size() {
         return finished.size() + (open.isPresent() ? 1 : 0);
     }
@@ -109,6 +118,11 @@ final class ResultSetBuilder {
         }
 
         @Override
+        public StatementBudget budget() {
+            return first.budget();
+        }
+
+        @Override
         public Value column(Column column) {
             return first.column(column);
         }
@@ -134,6 +148,11 @@ final class ResultSetBuilder {
         @Override
         public TimeSource moment() {
             return request.moment();
+        }
+
+        @Override
+        public StatementBudget budget() {
+            return request.budget();
         }
 
         @Override

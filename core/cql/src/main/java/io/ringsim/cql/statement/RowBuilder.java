@@ -2,6 +2,7 @@ package io.ringsim.cql.statement;
 
 import static io.ringsim.cql.response.CqlError.check;
 
+import io.ringsim.cql.response.StatementBudget;
 import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.term.EvaluationScope;
 import io.ringsim.cql.term.Value;
@@ -66,14 +67,14 @@ final class RowBuilder {
             return;
         }
         if (!column.type().isMultiCell()) {
-            cells.add(
+            addCell(
                     value.isNull()
                             ? Cell.tombstone(column.id(), time.timestamp(), time.nowSeconds())
                             : Cell.expiring(
                                     column.id(), time.timestamp(), time.ttl(), time.nowSeconds(), value.bytes()));
             return;
         }
-        cells.add(Cell.tombstone(column.id(), time.timestamp() - 1, time.nowSeconds()));
+        addCell(Cell.tombstone(column.id(), time.timestamp() - 1, time.nowSeconds()));
         add(column, value);
     }
 
@@ -88,7 +89,7 @@ final class RowBuilder {
     }
 
     void delete(Column column) {
-        cells.add(Cell.tombstone(column.id(), time.timestamp(), time.nowSeconds()));
+        addCell(Cell.tombstone(column.id(), time.timestamp(), time.nowSeconds()));
     }
 
     /** Adds elements to a collection, or sets the fields of a user-defined type. */
@@ -118,11 +119,11 @@ final class RowBuilder {
     }
 
     void element(Column column, Bytes path, Bytes value) {
-        cells.add(Cell.element(column.id(), path, time.timestamp(), time.ttl(), time.nowSeconds(), value));
+        addCell(Cell.element(column.id(), path, time.timestamp(), time.ttl(), time.nowSeconds(), value));
     }
 
     void deleteElement(Column column, Bytes path) {
-        cells.add(Cell.tombstone(column.id(), path, time.timestamp(), time.nowSeconds()));
+        addCell(Cell.tombstone(column.id(), path, time.timestamp(), time.nowSeconds()));
     }
 
     /** Prepends elements to a list, preserving their order. */
@@ -173,5 +174,10 @@ final class RowBuilder {
         check(!list.isEmpty(), "Attempted to " + attempt + " a list which is null");
         check(index >= 0 && index < list.size(), "List index " + index + " out of bound, list has size " + list.size());
         return list.get(index);
+    }
+
+    private void addCell(Cell cell) {
+        scope.budget().charge(2L * StatementBudget.VALUE_BYTES + cell.dataSize(), "the cells that it writes");
+        cells.add(cell);
     }
 }

@@ -1,5 +1,6 @@
 package io.ringsim.cql.statement;
 
+import io.ringsim.cql.response.StatementBudget;
 import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.schema.Column.Kind;
 import io.ringsim.cql.schema.CqlTable;
@@ -48,6 +49,11 @@ final class RowScope implements EvaluationScope {
     @Override
     public TimeSource moment() {
         return request.moment();
+    }
+
+    @Override
+    public StatementBudget budget() {
+        return request.budget();
     }
 
     @Override
@@ -109,5 +115,14 @@ final class RowScope implements EvaluationScope {
     @Override
     public Value aggregate(int index) {
         throw new IllegalStateException("an aggregate cannot be evaluated on a single row");
+    }
+
+    /** Returns the estimated heap of the row, in bytes. */
+    long heapBytes() {
+        return heapBytes(staticRow) + heapBytes(row);
+    }
+
+    static long heapBytes(Row row) {
+        return row.dataSize() + (1L + row.size()) * StatementBudget.VALUE_BYTES;
     }
 }

@@ -49,7 +49,7 @@ record SelectClause(List<ResultColumn> columns, List<Expression> expressions, Li
                 var type = columns.get(i).type();
                 var value = expressions.get(i).compute(scope);
                 texts.add(JsonValues.name(columns.get(i).name()) + ": "
-                        + (value.isPresent() ? JsonValues.print(type, value.bytes()) : "null"));
+                        + (value.isPresent() ? JsonValues.print(type, value.bytes(), scope.budget()) : "null"));
             }
             return Value.of(Bytes.utf8("{" + String.join(", ", texts) + "}"));
         });

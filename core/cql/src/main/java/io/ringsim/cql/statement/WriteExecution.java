@@ -14,6 +14,7 @@ import io.ringsim.data.Mutation;
 import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.TableId;
+import io.ringsim.network.MemoryBudget;
 import io.ringsim.node.ClientCommand;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -32,6 +33,9 @@ import java.util.TreeMap;
 final class WriteExecution {
     /** One statement with its own bound values. */
     record Part(Modification modification, ExecutionOptions request) {}
+
+    /** The estimated heap of the actor, messages and timers that write one partition to its replicas. */
+    private static final long MUTATION_BYTES = 3L * MemoryBudget.REQUEST_BYTES;
 
     private final List<Part> parts;
     private final ExecutionOptions request;
@@ -74,6 +78,15 @@ final class WriteExecution {
                     if (!(outcome instanceof ReadOutcome.Found found)) {
                         throw ConsistencyCodes.error(outcome, request::addressOf);
                     }
+                    long rowBytes = found.partition().rows().stream()
+                            .mapToLong(RowScope::heapBytes)
+                            .sum();
+                    request.budget()
+                            .charge(
+                                    rowBytes
+                                            + RowScope.heapBytes(
+                                                    found.partition().staticRow()),
+                                    "the rows that it reads");
                     current.computeIfAbsent(query.table(), any -> new TreeMap<>())
                             .merge(
                                     query.key(),
@@ -112,6 +125,7 @@ final class WriteExecution {
         var all = mutations();
         all.forEach(mutation -> WriteLimits.checkSize(mutation, this::table));
         batch.ifPresent(kind -> response = response.withWarnings(WriteLimits.checkBatch(all, kind, this::table)));
+        request.budget().charge(MUTATION_BYTES * all.size(), "the partitions that it writes");
         if (parts.stream().anyMatch(part -> part.modification().table().isCounter())) {
             return countNext();
         }

@@ -1,5 +1,6 @@
 package io.ringsim.cql.term;
 
+import io.ringsim.cql.response.StatementBudget;
 import io.ringsim.cql.schema.Column;
 import java.util.List;
 import java.util.UUID;
@@ -10,6 +11,9 @@ public interface EvaluationScope {
     Value bound(int index);
 
     TimeSource moment();
+
+    /** Returns the memory budget of the statement. */
+    StatementBudget budget();
 
     /** Returns the current row's value for a column. */
     Value column(Column column);
@@ -52,7 +56,7 @@ public interface EvaluationScope {
     }
 
     /** The scope of a request without a current row. */
-    record RequestScope(List<Value> values, TimeSource moment) implements EvaluationScope {
+    record RequestScope(List<Value> values, TimeSource moment, StatementBudget budget) implements EvaluationScope {
         @Override
         public Value bound(int index) {
             return values.get(index);

@@ -1,6 +1,7 @@
 package io.ringsim.cql.term;
 
 import io.ringsim.cql.response.CqlError;
+import io.ringsim.cql.response.StatementBudget;
 import io.ringsim.cql.type.CqlType;
 
 /** A type-checked term, which can be evaluated for a request and optionally a row. */
@@ -8,6 +9,13 @@ public interface Expression {
     CqlType type();
 
     Value compute(EvaluationScope scope);
+
+    /** Computes the input of a function, and charges the memory that the function needs to process it. */
+    default Value computeArgument(EvaluationScope scope) {
+        var value = compute(scope);
+        scope.budget().charge(type().workingBytes(value.bytes()), "function arguments");
+        return value;
+    }
 
     /** Returns an expression that rejects an unset value with the given error message. */
     default Expression rejectUnset(String message) {
@@ -44,7 +52,13 @@ public interface Expression {
 
             @Override
             public Value compute(EvaluationScope scope) {
-                return computation.evaluate(scope);
+                // The result replaces the intermediate values in the budget.
+                var budget = scope.budget();
+                long mark = budget.used();
+                var value = computation.evaluate(scope);
+                budget.resetTo(mark);
+                budget.charge((long) StatementBudget.VALUE_BYTES + value.bytes().size(), "computed values");
+                return value;
             }
         };
     }

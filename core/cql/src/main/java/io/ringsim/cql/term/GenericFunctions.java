@@ -2,6 +2,7 @@ package io.ringsim.cql.term;
 
 import static io.ringsim.cql.response.CqlError.check;
 
+import io.ringsim.cql.response.StatementBudget;
 import io.ringsim.cql.syntax.Term;
 import io.ringsim.cql.type.CqlType;
 import io.ringsim.cql.type.CustomType;
@@ -19,13 +20,13 @@ import io.ringsim.cql.type.VectorType;
 import io.ringsim.data.Bytes;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * The built-in functions whose signature depends on the type of their first argument: collection functions, vector
@@ -106,7 +107,8 @@ final class GenericFunctions {
         } else if (name.equals("tojson") || name.equals("to_json")) {
             return Expression.of(SimpleType.TEXT, scope -> {
                 var value = arguments.get(0).compute(scope);
-                return Value.of(Bytes.utf8(value.isPresent() ? JsonValues.print(self.type, value.bytes()) : "null"));
+                return Value.of(Bytes.utf8(
+                        value.isPresent() ? JsonValues.print(self.type, value.bytes(), scope.budget()) : "null"));
             });
         }
         return self.ofCollection(arguments.get(0));
@@ -168,7 +170,7 @@ final class GenericFunctions {
 
     private static Expression of(Expression argument, CqlType result, Function<Bytes, Value> body) {
         return Expression.of(result, scope -> {
-            var value = argument.compute(scope);
+            var value = argument.computeArgument(scope);
             return value.isPresent() ? body.apply(value.bytes()) : Value.NULL;
         });
     }
@@ -181,7 +183,7 @@ final class GenericFunctions {
                 check(arguments.size() > 1, "Invalid number of arguments for function system." + name);
                 yield Expression.of(type, arguments.get(1)::compute);
             }
-            case "mask_default" -> Expression.of(type, scope -> Value.of(defaultMask(type)));
+            case "mask_default" -> Expression.of(type, scope -> Value.of(defaultMask(type, scope.budget())));
             default -> {
                 require(type == SimpleType.TEXT || type == SimpleType.ASCII, "text");
                 check(arguments.size() > 2, "Invalid number of arguments for function system." + name);
@@ -196,6 +198,7 @@ final class GenericFunctions {
                     var sign = arguments.size() > 3
                             ? arguments.get(3).compute(scope).bytes().toUtf8()
                             : "*";
+                    scope.budget().charge(4L * text.length() * Math.max(1, sign.length()), "masked text");
                     var shown = new StringBuilder();
                     for (int i = 0; i < text.length(); i++) {
                         boolean isInner = i >= begin && i < end;
@@ -213,15 +216,15 @@ final class GenericFunctions {
     }
 
     /** Returns the fixed value that {@code mask_default} substitutes for any value of the type. */
-    private static Bytes defaultMask(CqlType type) {
+    private static Bytes defaultMask(CqlType type, StatementBudget budget) {
         if (type instanceof VectorType vector) {
-            return vector.toValue(Stream.generate(() -> defaultMask(vector.element()))
-                    .limit(vector.dimension())
-                    .toList());
+            var element = defaultMask(vector.element(), budget);
+            budget.charge((StatementBudget.VALUE_BYTES + 2L * element.size()) * vector.dimension(), "a default mask");
+            return vector.toValue(Collections.nCopies(vector.dimension(), element));
         }
         if (type instanceof TupleType || type instanceof UserType) {
             return Elements.toTuple(type.parts().stream()
-                    .map(field -> Optional.of(defaultMask(field)))
+                    .map(field -> Optional.of(defaultMask(field, budget)))
                     .toList());
         }
         if (!(CustomType.represented(type) instanceof SimpleType simple)) {

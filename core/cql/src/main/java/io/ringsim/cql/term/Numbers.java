@@ -41,6 +41,9 @@ final class Numbers {
      */
     private static final int MAX_EXPONENT = 100_000;
 
+    /** The most digits that a division may produce. Its time grows with their square. */
+    private static final int MAX_QUOTIENT_DIGITS = 20_000;
+
     private static final int DIGITS = 32;
     private static final int MAX_SCALE = 1_000;
 
@@ -100,11 +103,16 @@ final class Numbers {
 
     private static Bytes calculate(char operator, SimpleType type, BigDecimal left, BigDecimal right) {
         boolean isDecimal = type == SimpleType.DECIMAL;
-        if (right.signum() == 0 && (operator == '/' || operator == '%')) {
+        boolean isDivision = operator == '/' || operator == '%';
+        if (isDivision && right.signum() == 0) {
             throw new ArithmeticException(
                     !isArbitraryPrecision(type)
                             ? "/ by zero"
                             : isDecimal && operator == '%' ? "Division by zero" : "BigInteger divide by zero");
+        }
+        long digits = (long) left.precision() + right.precision() + Math.abs(left.scale() - right.scale());
+        if (isDivision && digits > MAX_QUOTIENT_DIGITS) {
+            throw CqlError.unsupported("A division of numbers that span more than " + MAX_QUOTIENT_DIGITS + " digits");
         }
         var precision = isDecimal ? PRECISION : MathContext.UNLIMITED;
         return switch (operator) {

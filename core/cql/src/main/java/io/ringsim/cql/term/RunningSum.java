@@ -61,4 +61,9 @@ public final class RunningSum {
         return Numbers.of(
                 type, type == SimpleType.DECIMAL ? mean : exact.divideToIntegralValue(BigDecimal.valueOf(parts)));
     }
+
+    /** Returns the estimated heap of the sum and the mean, in bytes. */
+    public long heapBytes() {
+        return 2L * exact.unscaledValue().bitLength() / Byte.SIZE;
+    }
 }

@@ -77,6 +77,9 @@ public final class TermCompiler {
      */
     private final Map<MatchKey, Assignability> matches = new LinkedHashMap<>();
 
+    /** The compiled function calls. A collection literal compiles its elements twice, which nesting would multiply. */
+    private final Map<Term, Expression> inferredCalls = new LinkedHashMap<>();
+
     private final CqlTypeResolver types;
     private final Variables variables;
     private final Context context;
@@ -92,6 +95,18 @@ public final class TermCompiler {
      * integer.
      */
     public Expression infer(Term term) {
+        var expression = term instanceof Term.Call ? inferredCalls.get(term) : null;
+        if (expression == null) {
+            expression = compile(term);
+        }
+        if (term instanceof Term.Call) {
+            inferredCalls.put(term, expression);
+        }
+        variables.chargePlan("", expression.type());
+        return expression;
+    }
+
+    private Expression compile(Term term) {
         if (term instanceof Term.ColumnRef column) {
             return context.column(column.name());
         } else if (term instanceof Term.Literal literal && literal.kind() != Term.Kind.NULL) {
@@ -153,6 +168,7 @@ public final class TermCompiler {
 
     /** Compiles a term whose value is assigned to the given receiver. */
     public Expression of(Term term, Receiver receiver) {
+        variables.chargePlan(receiver.name(), receiver.type());
         if (term instanceof Term.Marker marker) {
             return variables.declare(marker, receiver.name(), receiver.type());
         } else if (term instanceof Term.Literal literal) {
@@ -321,10 +337,10 @@ public final class TermCompiler {
     private Expression ofJson(Term.Call call, Receiver receiver) {
         var json = of(call.arguments().get(0), new Receiver("arg0(system.fromjson)", SimpleType.TEXT));
         return Expression.of(receiver.type(), scope -> {
-            var text = json.compute(scope);
+            var text = json.computeArgument(scope);
             try {
                 return text.isPresent()
-                        ? Value.of(JsonValues.read(receiver.type(), text.bytes().toUtf8()))
+                        ? Value.of(JsonValues.read(receiver.type(), text.bytes().toUtf8(), scope.budget()))
                         : Value.NULL;
             } catch (InvalidValueException e) {
                 throw new CqlError(
@@ -411,7 +427,7 @@ public final class TermCompiler {
         return Expression.of(function.result(), scope -> {
             var values = new ArrayList<Value>(arguments.size());
             for (var argument : arguments) {
-                var value = argument.compute(scope);
+                var value = argument.computeArgument(scope);
                 if (!value.isPresent() || (value.bytes().isEmpty() && !takesEmpty(function, values.size()))) {
                     return Value.NULL;
                 }
@@ -538,7 +554,7 @@ public final class TermCompiler {
     private static List<Bytes> values(List<Expression> parts, EvaluationScope scope) {
         var values = new ArrayList<Bytes>(parts.size());
         for (var part : parts) {
-            values.add(notNull(part.compute(scope)));
+            values.add(notNull(part.computeArgument(scope)));
         }
         return values;
     }
@@ -599,7 +615,9 @@ public final class TermCompiler {
     }
 
     private static List<Optional<Bytes>> optionals(List<Expression> fields, EvaluationScope scope) {
-        return fields.stream().map(field -> field.compute(scope).toOptional()).toList();
+        return fields.stream()
+                .map(field -> field.computeArgument(scope).toOptional())
+                .toList();
     }
 
     private Expression tuple(Receiver receiver, List<Term> fields, TupleType type) {

@@ -1,6 +1,7 @@
 package io.ringsim.cql.term;
 
 import io.ringsim.cql.response.CqlError;
+import io.ringsim.cql.response.StatementBudget;
 import io.ringsim.cql.syntax.Term;
 import io.ringsim.cql.type.CqlType;
 import io.ringsim.cql.type.InvalidValueException;
@@ -19,6 +20,12 @@ public final class Variables {
     public record Variable(String name, CqlType type) {}
 
     private final SortedMap<Integer, Variable> byPosition = new TreeMap<>();
+    private final StatementBudget planBudget = new StatementBudget();
+
+    /** Charges a compiled term to the statement's plan. All compilers of a statement share this object. */
+    void chargePlan(String name, CqlType type) {
+        planBudget.charge(name.length() + type.heapBytes(), "its terms and their types");
+    }
 
     /** Declares a bind variable and returns an expression for its value. The value is validated when it is bound. */
     Expression declare(Term.Marker marker, String name, CqlType type) {

@@ -1,5 +1,6 @@
 package io.ringsim.cql.type;
 
+import io.ringsim.cql.response.StatementBudget;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.ComparatorType;
 import java.util.Comparator;
@@ -59,4 +60,22 @@ public sealed interface CqlType extends Comparator<Bytes>
 
     /** Returns the types of the elements, keys or fields, or an empty list for a simple type. */
     List<CqlType> parts();
+
+    /**
+     * Returns the estimated heap that a function needs to process a value, in bytes. Arithmetic and formatting of
+     * arbitrary-precision numbers create many copies.
+     */
+    default long workingBytes(Bytes value) {
+        boolean isLongNumber = (this == SimpleType.VARINT || this == SimpleType.DECIMAL) && value.size() > 1 << 10;
+        return (isLongNumber ? 512L : 2L) * value.size();
+    }
+
+    /** Returns the estimated heap of this type in a plan or in result metadata, in bytes. */
+    default long heapBytes() {
+        long bytes = 2L * StatementBudget.VALUE_BYTES;
+        for (var part : parts()) {
+            bytes += part.heapBytes();
+        }
+        return bytes;
+    }
 }

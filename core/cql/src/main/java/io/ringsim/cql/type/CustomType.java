@@ -36,4 +36,9 @@ public record CustomType(String className, SimpleType representation, Comparator
     public String toString() {
         return "'" + className + "'";
     }
+
+    @Override
+    public long heapBytes() {
+        return CqlType.super.heapBytes() + toString().length();
+    }
 }

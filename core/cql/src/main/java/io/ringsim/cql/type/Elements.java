@@ -1,6 +1,7 @@
 package io.ringsim.cql.type;
 
 import io.ringsim.cql.response.CqlError;
+import io.ringsim.cql.response.StatementBudget;
 import io.ringsim.data.Bytes;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -42,6 +43,7 @@ public final class Elements {
             } else if (count * Integer.BYTES > buffer.remaining()) {
                 throw new BufferUnderflowException();
             }
+            StatementBudget.checkValueCount(count);
             while (elements.size() < count) {
                 // A null element is always a client error: the client either sent it, or passed a list built by toList
                 // to a function.

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadFeature;
+import io.ringsim.cql.response.StatementBudget;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -43,6 +44,7 @@ final class JsonReader {
      * @throws InvalidValueException if the text is not JSON, with Cassandra's message
      */
     static Optional<Object> read(String text) {
+        StatementBudget.checkValueCount(StatementBudget.valueCount(text));
         try (var parser = JSON.createParser(text)) {
             try {
                 if (parser.nextToken() == null) {

@@ -1,6 +1,7 @@
 package io.ringsim.cql.type;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import io.ringsim.cql.response.StatementBudget;
 import io.ringsim.data.Bytes;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +14,14 @@ import java.util.stream.Collectors;
 
 /** Converts CQL values to and from JSON. */
 public final class JsonValues {
-    private JsonValues() {}
+    /** The copies of JSON text that exist while it is joined and encoded. */
+    private static final long TEXT_COPIES = 3;
+
+    private final StatementBudget budget;
+
+    private JsonValues(StatementBudget budget) {
+        this.budget = budget;
+    }
 
     /**
      * Parses the object of an INSERT JSON into values by column name. Names are converted to lower case unless they
@@ -71,6 +79,11 @@ public final class JsonValues {
      * @throws InvalidValueException if the text is not a valid value of the type
      */
     public static Optional<Bytes> read(CqlType type, String json) {
+        return read(type, json, new StatementBudget());
+    }
+
+    /** Like {@link #read(CqlType, String)}, within the budget of a statement. */
+    public static Optional<Bytes> read(CqlType type, String json, StatementBudget budget) {
         Optional<Object> read;
         try {
             read = JsonReader.read(json);
@@ -81,7 +94,7 @@ public final class JsonValues {
                     e);
         }
         try {
-            return read.map(given -> of(type, given));
+            return read.map(given -> of(type, given, budget));
         } catch (InvalidValueException e) {
             throw new InvalidValueException("org.apache.cassandra.serializers.MarshalException: " + e.getMessage(), e);
         }
@@ -92,7 +105,12 @@ public final class JsonValues {
      *
      * @throws InvalidValueException if the JSON is not a valid value of the type
      */
-    public static Bytes of(CqlType type, Object json) {
+    public static Bytes of(CqlType type, Object json, StatementBudget budget) {
+        return new JsonValues(budget).of(type, json);
+    }
+
+    private Bytes of(CqlType type, Object json) {
+        budget.charge((1L + type.parts().size()) * StatementBudget.VALUE_BYTES, "JSON values");
         if (CustomType.represented(type) instanceof SimpleType simple) {
             return simple(simple, json);
         }
@@ -201,7 +219,7 @@ public final class JsonValues {
         throw new InvalidValueException("Expected a map, but got a " + described(json));
     }
 
-    private static List<Bytes> all(CqlType type, List<?> elements, String where) {
+    private List<Bytes> all(CqlType type, List<?> elements, String where) {
         return elements.stream()
                 .map(element -> {
                     check(element != JsonReader.Null.INSTANCE, "Invalid null element in " + where);
@@ -210,7 +228,7 @@ public final class JsonValues {
                 .toList();
     }
 
-    private static Bytes tuple(TupleType type, List<?> given) {
+    private Bytes tuple(TupleType type, List<?> given) {
         int size = type.fields().size();
         check(given.size() <= size, "Tuple contains extra items (expected " + size + "): " + given);
         check(given.size() >= size, "Tuple is missing items (expected " + size + "): " + given);
@@ -222,7 +240,7 @@ public final class JsonValues {
         return Elements.toTuple(parts);
     }
 
-    private static Bytes user(UserType type, Map<?, ?> given) {
+    private Bytes user(UserType type, Map<?, ?> given) {
         var fields = new TreeMap<String, Object>();
         given.forEach((name, value) -> fields.put(nameOf(String.valueOf(name)), value));
         for (var name : fields.keySet()) {
@@ -234,8 +252,27 @@ public final class JsonValues {
                 .toList());
     }
 
-    /** Formats a value as JSON. */
+    /** Formats a value of any size as JSON. */
     public static String print(CqlType type, Bytes value) {
+        return print(type, value, StatementBudget.unlimited());
+    }
+
+    /** Formats a value as JSON, and charges the text to the budget of a statement. */
+    public static String print(CqlType type, Bytes value, StatementBudget budget) {
+        return new JsonValues(budget).text(type, value);
+    }
+
+    private String text(CqlType type, Bytes value) {
+        long mark = budget.used();
+        budget.charge(type.workingBytes(value), "JSON text");
+        budget.resetTo(mark);
+        var text = format(type, value);
+        budget.resetTo(mark);
+        budget.charge(StatementBudget.VALUE_BYTES + TEXT_COPIES * text.length(), "JSON text");
+        return text;
+    }
+
+    private String format(CqlType type, Bytes value) {
         if (CustomType.represented(type) instanceof SimpleType simple) {
             var text = ValueText.print(simple, value);
             return switch (simple) {
@@ -243,15 +280,15 @@ public final class JsonValues {
                     text.isEmpty() ? quoted("") : text;
                 case DOUBLE, FLOAT ->
                     text.equals("NaN") || text.endsWith("Infinity") ? "null" : text.isEmpty() ? quoted("") : text;
-                case BLOB -> quoted("0x" + value.toHex());
-                default -> quoted(text);
+                case BLOB -> escaped(text.isEmpty() ? "0x" : text);
+                default -> escaped(text);
             };
         } else if (type instanceof MapType map) {
             var parts = Elements.ofCollection(value, 2);
             var entries = new ArrayList<String>();
             for (int i = 0; i < parts.size(); i += 2) {
-                var key = print(map.key(), parts.get(i));
-                entries.add((key.startsWith("\"") ? key : quoted(key)) + ": " + print(map.value(), parts.get(i + 1)));
+                var key = text(map.key(), parts.get(i));
+                entries.add((key.startsWith("\"") ? key : escaped(key)) + ": " + text(map.value(), parts.get(i + 1)));
             }
             return "{" + String.join(", ", entries) + "}";
         } else if (type instanceof UserType user) {
@@ -261,7 +298,7 @@ public final class JsonValues {
                 var field = user.fields().get(i);
                 var given = i < fields.size() ? fields.get(i) : Optional.<Bytes>empty();
                 entries.add(name(field.name()) + ": "
-                        + given.map(bytes -> print(field.type(), bytes)).orElse("null"));
+                        + given.map(bytes -> text(field.type(), bytes)).orElse("null"));
             }
             return "{" + String.join(", ", entries) + "}";
         } else if (type instanceof TupleType tuple) {
@@ -269,7 +306,7 @@ public final class JsonValues {
             var texts = new ArrayList<String>();
             for (int i = 0; i < fields.size(); i++) {
                 var field = tuple.fields().get(i);
-                texts.add(fields.get(i).map(bytes -> print(field, bytes)).orElse("null"));
+                texts.add(fields.get(i).map(bytes -> text(field, bytes)).orElse("null"));
             }
             return "[" + String.join(", ", texts) + "]";
         }
@@ -277,7 +314,7 @@ public final class JsonValues {
                 ? list.element()
                 : type instanceof SetType set ? set.element() : ((VectorType) type).element();
         var elements = type instanceof VectorType vector ? vector.elementsOf(value) : Elements.ofCollection(value, 1);
-        return elements.stream().map(each -> print(element, each)).collect(Collectors.joining(", ", "[", "]"));
+        return elements.stream().map(each -> text(element, each)).collect(Collectors.joining(", ", "[", "]"));
     }
 
     /**
@@ -286,6 +323,17 @@ public final class JsonValues {
      */
     public static String name(String name) {
         return quoted(name.equals(name.toLowerCase(Locale.ROOT)) ? name : '"' + name + '"');
+    }
+
+    /** Like {@link #quoted}, but first charges the result. An escape has up to six characters. */
+    private String escaped(String text) {
+        long escapes = 0;
+        for (int i = 0; i < text.length(); i++) {
+            char sign = text.charAt(i);
+            escapes += sign < ' ' || sign == '"' || sign == '\\' ? 1 : 0;
+        }
+        budget.charge(TEXT_COPIES * (text.length() + 5 * escapes), "JSON text");
+        return escapes == 0 ? '"' + text + '"' : quoted(text);
     }
 
     /** Formats text as a JSON string. */

@@ -42,6 +42,9 @@ public record UserType(String keyspace, String name, List<Field> fields, boolean
 
     @Override
     public CqlType frozen() {
+        if (isFrozen) {
+            return this;
+        }
         return new UserType(
                 keyspace,
                 name,
@@ -59,5 +62,12 @@ public record UserType(String keyspace, String name, List<Field> fields, boolean
     @Override
     public List<CqlType> parts() {
         return fields.stream().map(Field::type).toList();
+    }
+
+    @Override
+    public long heapBytes() {
+        return CqlType.super.heapBytes()
+                + name.length()
+                + fields.stream().mapToLong(field -> field.name().length()).sum();
     }
 }

@@ -1,6 +1,7 @@
 package io.ringsim.cql.type;
 
 import io.ringsim.cql.response.CqlError;
+import io.ringsim.cql.response.StatementBudget;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.ComparatorType;
 import java.nio.BufferUnderflowException;
@@ -22,6 +23,7 @@ public record VectorType(CqlType element, int dimension) implements CqlType {
         ValueChecks.check(
                 size == 0 || value.size() == size * dimension,
                 "Invalid vector: expected " + size * dimension + " bytes, got " + value.size());
+        StatementBudget.checkValueCount(Math.min(dimension, value.size()));
         var buffer = ByteBuffer.wrap(value.toArray());
         var elements = new ArrayList<Bytes>();
         try {

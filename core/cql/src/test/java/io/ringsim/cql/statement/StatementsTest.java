@@ -16,6 +16,8 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -133,5 +135,32 @@ class StatementsTest {
     private void bind(Prepared statement, @Nullable ByteBuffer value) {
         var options = SimulatedConnection.options(ConsistencyLevel.ONE, Collections.singletonList(value), -1, null);
         assertThat(client.ask(new Execute(statement.preparedQueryId, options))).isNotInstanceOf(Error.class);
+    }
+
+    @Test
+    void aShortStatementThatExpandsIsRejectedByItsBudget() {
+        var values = IntStream.range(0, 900).mapToObj(Integer::toString).collect(Collectors.joining(",", "(", ")"));
+        client.execute("CREATE TABLE square (a int, b int, PRIMARY KEY ((a, b)))");
+        for (var statement : List.of(
+                "DELETE FROM square WHERE a IN " + values + " AND b IN " + values,
+                "SELECT " + "toJson(".repeat(40) + "c" + ")".repeat(40) + " FROM t",
+                "SELECT mask_default((vector<boolean, 2000000000>) null) FROM t")) {
+            assertThat(client.error(statement).message).contains("exceeds its memory budget");
+        }
+    }
+
+    @Test
+    void theIntermediateValuesOfAllRowsMayExceedTheBudget() {
+        var text = "'" + "x".repeat(2_500) + "'";
+        var selector = "count(mask_inner((text) " + text + ", 0, 0, " + text + "))";
+
+        client.execute("SELECT " + selector + " FROM t");
+    }
+
+    @Test
+    void aCompressorThatCannotLoadIsRefused() {
+        // This module does not have the Zstandard library.
+        assertThat(client.error("ALTER TABLE t WITH compression = {'class': 'ZstdCompressor'}").message)
+                .contains("cannot be loaded");
     }
 }

@@ -1,0 +1,107 @@
+package io.ringsim.cql.response;
+
+import com.datastax.oss.protocol.internal.ProtocolConstants.ErrorCode;
+import com.datastax.oss.protocol.internal.response.Error;
+import io.ringsim.network.MemoryBudget;
+
+/**
+ * The estimated heap that one statement uses. Code whose output can be much larger than its input charges the budget
+ * before it allocates. The steps of a statement run one at a time, so only {@link #close} is thread-safe.
+ */
+public final class StatementBudget {
+    /** The estimated heap of a value, in addition to its bytes. */
+    public static final int VALUE_BYTES = 64;
+
+    /** The limit does not depend on the heap, so that all nodes accept the same statements. */
+    private static final long MAX_BYTES = 64 << 20;
+
+    /** The unit of reservations from the node. The first is free, so small statements touch no shared state. */
+    private static final int RESERVATION_BYTES = 8 << 10;
+
+    private final MemoryBudget node;
+    private final long limit;
+    private long used;
+    private long reserved = RESERVATION_BYTES;
+    private boolean isClosed;
+
+    /** Creates a budget that counts toward no node's limit, and need not be closed. */
+    public StatementBudget() {
+        this(new MemoryBudget(Long.MAX_VALUE));
+    }
+
+    /** Creates a budget whose peak also counts toward the budget of all statements of a node, until it is closed. */
+    public StatementBudget(MemoryBudget node) {
+        this(node, MAX_BYTES);
+    }
+
+    private StatementBudget(MemoryBudget node, long limit) {
+        this.node = node;
+        this.limit = limit;
+    }
+
+    /** Returns a budget without a limit, for tools that serve no clients. */
+    public static StatementBudget unlimited() {
+        return new StatementBudget(new MemoryBudget(Long.MAX_VALUE), Long.MAX_VALUE);
+    }
+
+    /**
+     * Counts bytes of heap.
+     *
+     * @param purpose names the allocation in the error message
+     * @throws CqlError INVALID if the statement exceeds its limit, or OVERLOADED if the node has reached its own
+     */
+    public void charge(long bytes, String purpose) {
+        used += bytes;
+        if (used > limit) {
+            throw exceeded(purpose);
+        } else if (used > reserved) {
+            reserve();
+        }
+    }
+
+    /** Rejects a number of values that no budget could hold, before a decoder creates them. */
+    public static void checkValueCount(long count) {
+        if (count > MAX_BYTES / VALUE_BYTES) {
+            throw exceeded("the " + count + " elements of a value");
+        }
+    }
+
+    /** Estimates the number of values in CQL or JSON text, without parsing it. */
+    public static long valueCount(String text) {
+        return text.chars().filter(sign -> ",([{".indexOf(sign) >= 0).count();
+    }
+
+    private static CqlError exceeded(String purpose) {
+        return CqlError.invalid("The statement exceeds its memory budget of " + (MAX_BYTES >> 20) + " MiB with "
+                + purpose + "; split the statement, or use fewer or smaller values");
+    }
+
+    private synchronized void reserve() {
+        if (isClosed) {
+            return;
+        } else if (node.isFull()) {
+            throw new CqlError(new Error(
+                    ErrorCode.OVERLOADED, "Server is in overloaded state. Running statements use too much memory"));
+        }
+        node.add(used + RESERVATION_BYTES - reserved);
+        reserved = used + RESERVATION_BYTES;
+    }
+
+    /** Returns the bytes that are charged, for a later {@link #resetTo}. */
+    public long used() {
+        return used;
+    }
+
+    /** Cancels the charges since {@link #used} returned the mark, because their objects are now garbage. */
+    public void resetTo(long mark) {
+        used = mark;
+    }
+
+    /** Returns the reservation to the node. Call this once, when the statement has ended. */
+    public synchronized void close() {
+        isClosed = true;
+        if (reserved > RESERVATION_BYTES) {
+            node.release(reserved - RESERVATION_BYTES);
+        }
+    }
+}
