@@ -117,7 +117,8 @@ public final class Node extends AbstractBehavior<Node.Command> {
 
     /** Cancels the repair that this node coordinates, including its streams. Replies once the repair has ended. */
     @API(status = API.Status.INTERNAL)
-    public record CancelRepair(ActorRef<? super Operation.Outcome> replyTo) implements Command {
+    public record CancelRepair(boolean isScheduledOnly, ActorRef<? super Operation.Outcome> replyTo)
+            implements Command {
         /** The outcome of a cancelled repair. */
         public static final Operation.Outcome OUTCOME = new Operation.Failed("the repair was cancelled", List.of());
     }

@@ -64,16 +64,20 @@ final class RepairInterruptions {
 
     void cancel(Node.CancelRepair command) {
         var completed = new Operation.Completed(List.of());
-        if (slot.running().filter(Repair.class::isInstance).isPresent()) {
+        var dropped = suspended.stream()
+                .filter(repair -> repair.isScheduled() || !command.isScheduledOnly())
+                .toList();
+        boolean isSelected = !command.isScheduledOnly() || (running != null && running.isScheduled());
+        if (isSelected && slot.running().filter(Repair.class::isInstance).isPresent()) {
             isCancelled = true;
             interrupt(
                     Node.CancelRepair.OUTCOME.reason(), () -> command.replyTo().tell(completed));
         } else {
             command.replyTo()
-                    .tell(suspended.isEmpty() ? new Operation.Refused("the node coordinates no repair") : completed);
+                    .tell(dropped.isEmpty() ? new Operation.Refused("the node coordinates no repair") : completed);
         }
-        suspended.forEach(repair -> repair.operate().replyTo().tell(Node.CancelRepair.OUTCOME));
-        suspended.clear();
+        dropped.forEach(repair -> repair.operate().replyTo().tell(Node.CancelRepair.OUTCOME));
+        suspended.removeAll(dropped);
     }
 
     private void interrupt(String reason, Runnable next) {

@@ -234,7 +234,7 @@ final class ClusterFollower extends AbstractBehavior<ClusterFollower.Command> {
         isCancelled = true;
         if (node != null && running instanceof FollowStep.Operate operation && operation.request() instanceof Repair) {
             // The repair may have yielded to an operation of the application, which must continue.
-            node.tell(new Node.CancelRepair(getContext().getSystem().ignoreRef()));
+            node.tell(new Node.CancelRepair(true, getContext().getSystem().ignoreRef()));
         } else if (node != null) {
             node.tell(new Node.CancelOperation(reason));
         }

@@ -666,9 +666,10 @@ final class HostActor extends AbstractBehavior<Command> {
     }
 
     private boolean isNameInUse(NodeId node) {
-        return layer.endpoints().stream()
-                .anyMatch(endpoint ->
-                        endpoint.node().equals(node) && !endpoint.status().hasLeft());
+        return nodes.ringView().filter(view -> view.knows(node)).isPresent()
+                || layer.endpoints().stream()
+                        .anyMatch(endpoint -> endpoint.node().equals(node)
+                                && !endpoint.status().hasLeft());
     }
 
     private Behavior<Command> onStopNode(
@@ -751,7 +752,9 @@ final class HostActor extends AbstractBehavior<Command> {
         if (actor.isEmpty()) {
             return refuse(command.replyTo(), nodes.unavailableReason(command.node()));
         }
-        getContext().spawnAnonymous(operating(actor.get(), command.replyTo(), Node.CancelRepair::new));
+        getContext()
+                .spawnAnonymous(
+                        operating(actor.get(), command.replyTo(), replyTo -> new Node.CancelRepair(false, replyTo)));
         return this;
     }
 
