@@ -12,7 +12,7 @@ public final class MemoryBudget {
     public static final int REQUEST_BYTES = 1 << 10;
 
     /** The key of the heap size that a simulation assumes, so that a run does not depend on its JVM. */
-    private static final String ASSUMED_HEAP = "ringsim.assumed-heap";
+    public static final String ASSUMED_HEAP = "ringsim.assumed-heap";
 
     private static final long SHARE_MIN = 32 << 20;
 

@@ -100,7 +100,8 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
     private final List<Supplier<Map<String, Object>>> clients = new CopyOnWriteArrayList<>();
     private final InFlightBytes inFlightBytes;
     private final AtomicInteger hostConnections;
-    private final ConnectionSlots beforeLogin = new ConnectionSlots(CqlServerLimits.LOGIN_CONNECTIONS);
+    private final ConnectionSlots beforeLogin;
+    private final ProcessLimits process;
     private final RejectionLog rejectionLog = new RejectionLog();
     private final List<Event> heldEvents = new ArrayList<>();
     private boolean isHolding;
@@ -125,6 +126,8 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
         this.clusterInfo = clusterInfo;
         this.interceptor = interceptor;
         this.access = access;
+        this.process = ProcessLimits.of(context.getSystem());
+        this.beforeLogin = new ConnectionSlots(CqlServerLimits.LOGIN_CONNECTIONS, process);
         this.hostConnections = CONNECTIONS_BY_SYSTEM.computeIfAbsent(
                 context.getSystem().classicSystem(), system -> new AtomicInteger());
         this.statusSubscriber = statusSubscriber;
@@ -314,7 +317,7 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
             Runnable onReady) {
         var from = client.remoteAddress().getAddress();
         var limits = access.limits();
-        boolean isProcessFull = hostConnections.get() >= ProcessLimits.CURRENT.clientConnections();
+        boolean isProcessFull = hostConnections.get() >= process.clientConnections();
         if (isProcessFull || feeds.size() >= limits.connections()) {
             rejectionLog.logDisconnect(
                     from.getHostAddress(),

@@ -20,7 +20,12 @@ public final class ConnectionSlots {
 
     /** Creates an empty set for at most {@code limit} connections, or fewer if the {@link ProcessLimits} require it. */
     public ConnectionSlots(int limit) {
-        this.limit = (int) Math.min(limit, ProcessLimits.CURRENT.pendingConnections());
+        this(limit, ProcessLimits.CURRENT);
+    }
+
+    /** Creates an empty set for a process with the given limits. */
+    public ConnectionSlots(int limit, ProcessLimits process) {
+        this.limit = (int) Math.min(limit, process.pendingConnections());
     }
 
     /** The place of one connection in the set. */

@@ -1,7 +1,9 @@
 package io.ringsim.network.guard;
 
+import akka.actor.typed.ActorSystem;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.ringsim.network.MemoryBudget;
 import io.ringsim.runtime.RealWorld;
 import java.lang.management.ManagementFactory;
 
@@ -18,6 +20,14 @@ public record ProcessLimits(long fileDescriptors, long memoryBytes) {
 
     /** Twice the direct buffer that Akka's TCP holds for a client that does not read. */
     private static final int CONNECTION_BYTES = 256 << 10;
+
+    /** Returns the limits of this JVM, or fixed ones in a simulation, which must not depend on the machine. */
+    public static ProcessLimits of(ActorSystem<?> system) {
+        var config = system.settings().config();
+        return config.hasPath(MemoryBudget.ASSUMED_HEAP)
+                ? new ProcessLimits(Long.MAX_VALUE, config.getBytes(MemoryBudget.ASSUMED_HEAP))
+                : CURRENT;
+    }
 
     private static ProcessLimits read() {
         long descriptors = Long.MAX_VALUE;
