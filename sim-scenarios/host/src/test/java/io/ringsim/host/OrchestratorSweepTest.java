@@ -124,8 +124,11 @@ class OrchestratorSweepTest {
         }
 
         void run() {
-            if (random.withProbability(0.25)) {
+            if (random.withProbability(hasVolumes ? 0.25 : 0.7)) {
                 destroy(random.pick(ring.pods));
+                if (random.nextBoolean()) {
+                    awaitEnd(); // a later action could free a successor that is stuck
+                }
             }
             for (int i = 0; i < 4; i++) {
                 act();
@@ -134,6 +137,10 @@ class OrchestratorSweepTest {
                     ring.run(1);
                 }
             }
+            awaitEnd();
+        }
+
+        private void awaitEnd() {
             ring.await("the ring converges and all actions end", 1300, () -> {
                 runDueActions();
                 return pending.isEmpty() && ring.hasConverged();
@@ -167,12 +174,19 @@ class OrchestratorSweepTest {
         }
 
         private void add() {
-            var name = freeNames.isEmpty() || random.withProbability(0.25) ? newName() : freeNames.pop();
+            var name = freeNames.isEmpty() || random.withProbability(0.4) ? newName() : freeNames.pop();
             var identity = name + "rack = " + random.pick(racks);
             var pod = new Pod(address(), skew(), identity);
             pod.failsToStart = random.withProbability(0.25);
             note("start " + pod.host + " (" + identity + ")" + (pod.failsToStart ? " on a full disk" : ""));
             names.put(ring.add(pod), name);
+            // Without volumes, a dead node is given up as soon as a successor waits, and not only after remove-after.
+            var deadline = simulation.now().plusMinutes(4);
+            when(
+                    () -> hasVolumes || ring.isReady(pod) || !ring.pods.contains(pod),
+                    () -> assertThat(simulation.now())
+                            .as("the end of the join of " + pod.host)
+                            .isLessThan(deadline));
         }
 
         private void release(Pod pod) {
