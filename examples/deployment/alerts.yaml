@@ -106,7 +106,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.instance }} was away for longer than the gc_grace_seconds of {{ $value }} tables."
-          description: It may have deleted rows. Stop the host, empty its directories and replace its nodes, or run ringsim admin accept. ringsim info names the tables.
+          description: It may still hold deleted rows. If other replicas serve those tables, stop the host, empty its directories and replace its nodes. Otherwise run ringsim admin accept. ringsim info names the tables.
 
       - alert: RingSimCertificateExpiring
         expr: ringsim_certificate_expiry_timestamp_seconds - time() < 30 * 86400

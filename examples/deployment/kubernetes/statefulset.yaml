@@ -76,7 +76,7 @@ spec:
             timeoutSeconds: 5
             periodSeconds: 10
             failureThreshold: 6
-          # A host is ready when the ring has formed, its nodes serve clients, and enough replicas are up for QUORUM.
+          # A host is ready when the ring has formed, its nodes serve clients, and it is not cut off from most of the ring.
           readinessProbe:
             httpGet: { path: /ready, port: admin, scheme: HTTPS }
             timeoutSeconds: 5

@@ -226,7 +226,8 @@ final class LongAbsence {
                 ? Optional.empty()
                 : Optional.of("its absence exceeds gc_grace_seconds of " + exceeded
                         + (policy == Policy.WARN ? ", so deleted rows may return" : ", so it withholds their rows")
-                        + ". Stop the host, empty its directories and replace its nodes. To keep the rows, including deleted ones,"
+                        + ". If other replicas serve these tables, stop the host, empty its directories and replace its nodes."
+                        + " Otherwise, or to keep the rows including deleted ones,"
                         + " use ringsim admin accept or RingNode.accept");
     }
 }
