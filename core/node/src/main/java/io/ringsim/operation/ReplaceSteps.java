@@ -49,6 +49,15 @@ record ReplaceSteps(OperationContext operation, Steps steps, Replace request) {
         if (steps.hasJoined(knowledge)) {
             return steps.checkForCollision(knowledge, next);
         }
+        // Peers send the metadata only to a name that they have marked down.
+        if (operation.settings().topologyProtocol() == TopologyProtocol.LOG
+                && knowledge.topology().isEmpty()
+                && knowledge.view().ring().isMember(dead())) {
+            return steps.refused(
+                    Operation.Cause.METADATA_REJECTED,
+                    "Cannot replace " + dead()
+                            + " yet: no member has sent the ring's metadata. If another node of this name is up, stop it first");
+        }
         var refusal = refusal(knowledge);
         if (refusal.isPresent()) {
             return steps.refused(refusal.get());
