@@ -114,7 +114,7 @@ record Reconciler(
                 return replace(dead);
             }
         }
-        if (!candidates.isEmpty() && candidates.stream().noneMatch(this::canReplace) && !isAnotherChanging()) {
+        if (!candidates.isEmpty() && !isAnotherChanging()) {
             return remove(candidates.get(0));
         }
         return state.down().isEmpty()
@@ -185,7 +185,10 @@ record Reconciler(
         } else if (!following.isEphemeral()) {
             boolean areAllEnding = state.ring().nodes().stream()
                     .allMatch(node -> node.equals(self()) || ending(node).isPresent());
-            return areAllEnding || state.mode() == Mode.STARTING ? new Exit() : exitUnlessNeeded(shutdown);
+            // A new member shows that the ring is to continue, and the ending nodes may never return.
+            boolean isFullStop =
+                    areAllEnding && !hasMemberWithoutNode && state.joining().isEmpty();
+            return isFullStop || state.mode() == Mode.STARTING ? new Exit() : exitUnlessNeeded(shutdown);
         }
         return isAnnounced ? giveDataAway(shutdown) : new Wait("it has not reached a majority of the ring");
     }

@@ -226,11 +226,12 @@ class OverlappingChangesTest {
     }
 
     /** The other rack is from seed 47 of the sweep. */
-    @Test
-    void aNameThatIsInUseIsTakenOnlyAfterItsMemberHasEnded() {
+    @ParameterizedTest
+    @ValueSource(strings = {"rack = other", "replace { pod-1 = pod-1 }"})
+    void aNameThatIsInUseIsTakenOnlyAfterItsMemberHasEnded(String setting) {
         var ring = new Orchestrator(simulation, List.of("", "", "name = pod"), "persistent", "");
 
-        var twin = ring.add(Duration.ZERO, "name = pod, rack = other");
+        var twin = ring.add(Duration.ZERO, "name = pod, " + setting);
         ring.run(30);
         assertThat(Ring.get(twin.system()).notReadyReason().orElseThrow()).contains("another node of this name");
         ring.destroy(ring.pods.get(2));
@@ -269,6 +270,18 @@ class OverlappingChangesTest {
         }
 
         ring.awaitConvergence(60);
+        ring.assertNoWriteIsLost();
+    }
+
+    /** Seed 57 of the sweep. */
+    @Test
+    void aSuccessorInAnotherRackBeginsTheRemovalOfANodeThatCanBeSpared() {
+        var ring = ring(4, "ephemeral", "");
+
+        ring.destroy(ring.pods.get(3));
+        ring.add(Duration.ZERO, "rack = other");
+
+        ring.awaitConvergence(180);
         ring.assertNoWriteIsLost();
     }
 
