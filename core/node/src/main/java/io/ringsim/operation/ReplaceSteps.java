@@ -49,9 +49,12 @@ record ReplaceSteps(OperationContext operation, Steps steps, Replace request) {
         if (steps.hasJoined(knowledge)) {
             return steps.checkForCollision(knowledge, next);
         }
-        // Peers send the metadata only to a name that they have marked down.
-        if (operation.settings().topologyProtocol() == TopologyProtocol.LOG
-                && knowledge.topology().isEmpty()
+        // Hosts send the metadata only to a name that they have marked down.
+        // In gossip's shadow round, this node has no live peer to ask.
+        boolean lacksMetadata = operation.settings().topologyProtocol() == TopologyProtocol.LOG
+                && knowledge.topology().isEmpty();
+        if (lacksMetadata
+                && !knowledge.up().isEmpty()
                 && knowledge.view().ring().isMember(dead())) {
             return steps.refused(
                     Operation.Cause.METADATA_REJECTED,
