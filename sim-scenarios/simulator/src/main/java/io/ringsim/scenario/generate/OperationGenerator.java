@@ -431,7 +431,7 @@ public final class OperationGenerator {
             location = random.pick(scenario.ring().nodes()).location();
         }
         boolean isCertain = location.equals(dead.location()) && !isOperated(dead.node()) && deadNodes.isEmpty();
-        if (!isCertain && !mayRemove) {
+        if ((!isCertain && !mayRemove) || replications.stream().anyMatch(this::mayShareOneHost)) {
             return;
         }
         members.remove(dead);
@@ -448,6 +448,12 @@ public final class OperationGenerator {
         } else {
             evict(REMOVE, later.plus(scenario.model().tuning().operations().replaceDelay()), dead.node());
         }
+    }
+
+    /** Returns whether one host may have all replicas of a range, so that its replacement would have no source. */
+    private boolean mayShareOneHost(ReplicationStrategy replication) {
+        int factor = replication.replicationFactor();
+        return factor > 1 && factor <= scenario.ring().hosting().nodesPerHost();
     }
 
     /** A ring is never founded if a seed dies first. Faults can delay seeds that start one by one for any time. */
