@@ -11,14 +11,13 @@ import io.ringsim.host.RingHost;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Decommission;
 import io.ringsim.operation.Operation;
-import io.ringsim.ring.NodeId;
 import java.util.concurrent.CompletionStage;
 
 final class Retirement {
     private Retirement() {}
 
     /** Decommissions a node of this member, unless the node marks another one down. */
-    static CompletionStage<Operation.Outcome> retire(ActorRef<RingHost.Command> host, NodeId name, Scheduler timer) {
+    static CompletionStage<Operation.Outcome> retire(ActorRef<RingHost.Command> host, String name, Scheduler timer) {
         CompletionStage<RingHost.Found> found =
                 ask(host, replyTo -> new RingHost.FindNode(name, replyTo), ofSeconds(5), timer);
         CompletionStage<Node.State> state =
@@ -27,7 +26,7 @@ final class Retirement {
             if (!view.down().isEmpty()) {
                 return completedStage(new Operation.Refused(view.down() + " must be up first"));
             }
-            var decommission = Decommission.of(name.value());
+            var decommission = Decommission.of(name);
             return ask(host, replyTo -> new RingHost.Operate(decommission, replyTo), ofHours(1), timer);
         });
     }

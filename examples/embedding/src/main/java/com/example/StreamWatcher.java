@@ -14,13 +14,12 @@ import io.ringsim.host.Codec;
 import io.ringsim.host.HostSettings;
 import io.ringsim.host.Ring;
 import io.ringsim.host.RingHost;
+import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.StreamRanges;
-import io.ringsim.ring.NodeId;
 import io.ringsim.streaming.SessionMessage;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -33,9 +32,6 @@ public final class StreamWatcher {
             akka.actor.provider = local
             ringsim.host { name = shop, nodes = 3, follow-cluster = off, ring-delay = 1s }
             """).withFallback(ConfigFactory.load());
-
-    private static final NodeId OLD = new NodeId("shop-1");
-    private static final NodeId NEW = new NodeId("shop-4");
 
     sealed interface Command {}
 
@@ -91,12 +87,13 @@ public final class StreamWatcher {
     }
 
     private Behavior<Command> bootstrap() {
-        host.tell(new RingHost.BootstrapNode(NEW, settings.location(), List.of(), replyTo));
+        var request = Bootstrap.of("shop-4", settings.location(), 16);
+        host.tell(new RingHost.Operate(request, replyTo));
         return printing(Behaviors.setup(unused -> stream()));
     }
 
     private Behavior<Command> stream() {
-        var request = StreamRanges.of(OLD.value(), NEW.value(), "shop").withTables("orders");
+        var request = StreamRanges.of("shop-1", "shop-4", "shop").withTables("orders");
         host.tell(new RingHost.Operate(request, replyTo));
         return printing(Behaviors.setup(unused -> stop("Done")));
     }

@@ -8,7 +8,6 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.ringsim.host.Ring;
 import io.ringsim.operation.Operation;
-import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Simulation;
 import io.ringsim.runtime.junit.SimulationTest;
 
@@ -22,7 +21,7 @@ class RetirementTest {
     void aNodeIsRetiredOnlyWhileAllOthersAreUp(Simulation simulation) {
         var system = simulation.start("shop", Behaviors.empty(), FOUR_NODES);
         var host = Ring.get(system).init();
-        var last = new NodeId("shop-4");
+        var last = "shop-4";
         simulation.await(Ring.get(system).ready(), ofMinutes(2));
 
         simulation.await(host.node("shop-1").stop().result(), ofMinutes(2));

@@ -63,7 +63,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>On startup, the node loads its saved state and discovers the ring. A former member then announces NORMAL again,
  * unless it was removed in the meantime. A decommissioned or removed node stays out of the ring. Any other node waits
- * for an {@link Operate} command that makes it join. This actor is the only writer of the saved state.
+ * for a request that makes it join. This actor is the only writer of the saved state.
+ *
+ * <p>An application can ask a node for its state, and watch it. Operations go through the node's host.
  */
 public final class Node extends AbstractBehavior<Node.Command> {
     /** The stash capacity for commands that arrive before the saved state is loaded. */
@@ -96,12 +98,14 @@ public final class Node extends AbstractBehavior<Node.Command> {
                     WrappedRemovalEvent {}
 
     /** Starts an operation such as bootstrap or decommission. Replies when the operation ends or is rejected. */
+    @API(status = API.Status.INTERNAL)
     public record Operate(Request request, ActorRef<? super Operation.Outcome> replyTo) implements Command {}
 
     /**
      * Completes this node's running removal without waiting for streaming, like {@code nodetool removenode force}.
      * Ignored if no removal is running.
      */
+    @API(status = API.Status.INTERNAL)
     public record ForceRemoval() implements Command {}
 
     /** Cancels the running operation, which then fails. */
@@ -442,6 +446,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
     }
 
     @Override
+    @API(status = API.Status.INTERNAL)
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
                 .onMessage(Operate.class, this::onOperate)

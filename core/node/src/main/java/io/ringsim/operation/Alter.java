@@ -57,17 +57,23 @@ public record Alter(NodeId node, Optional<String> keyspace, int replicas, Option
                             "dc", Kind.DATACENTER, "change the replication factor only in this datacenter", "dc1")),
             Alter::read);
 
+    /** Applications call {@link #of}. */
+    @API(status = API.Status.INTERNAL)
+    public Alter {}
+
     /** {@return a request that the named node sets the replication factor of all keyspaces, in all datacenters} */
     public static Alter of(String node, int replicationFactor) {
         return new Alter(new NodeId(node), Optional.empty(), replicationFactor, Optional.empty());
     }
 
     /** {@return a copy that changes only this keyspace} */
+    @API(status = API.Status.INTERNAL)
     public Alter withKeyspace(String name) {
         return new Alter(node, Optional.of(name), replicas, datacenter);
     }
 
     /** {@return a copy that changes the replication factor only in this datacenter} */
+    @API(status = API.Status.INTERNAL)
     public Alter withDatacenter(String name) {
         return new Alter(node, keyspace, replicas, Optional.of(name));
     }
@@ -186,6 +192,7 @@ public record Alter(NodeId node, Optional<String> keyspace, int replicas, Option
     }
 
     @Override
+    @API(status = API.Status.INTERNAL)
     public List<String> notes() {
         return List.of(
                 "no data is streamed: run repair on each node afterwards, or cleanup if the replication factor was lowered");

@@ -28,6 +28,10 @@ public record Assassinate(NodeId node) implements Request {
             "Forcibly removes a dead node from the ring without re-replicating its data.",
             Assassinate::new);
 
+    /** Applications call {@link #of}. */
+    @API(status = API.Status.INTERNAL)
+    public Assassinate {}
+
     /** {@return a request to assassinate the named dead node} */
     public static Assassinate of(String node) {
         return new Assassinate(new NodeId(node));
@@ -58,6 +62,7 @@ public record Assassinate(NodeId node) implements Request {
     }
 
     @Override
+    @API(status = API.Status.INTERNAL)
     public TokenRing after(TokenRing ring) {
         return ring.without(node);
     }
@@ -69,6 +74,7 @@ public record Assassinate(NodeId node) implements Request {
     }
 
     @Override
+    @API(status = API.Status.INTERNAL)
     public List<String> notes() {
         return List.of("no data is re-replicated: afterwards, repair all ranges that " + node + " was a replica of");
     }

@@ -19,22 +19,24 @@ import org.apiguardian.api.API;
  * A request to bootstrap a node: the node streams the data for its ranges and then becomes a ring member. A node that
  * is already JOINING, or that chose tokens in an earlier attempt, resumes with those tokens. Immutable.
  *
- * @param tokens the tokens that the node will own; if empty and there is no {@code allocation}, the Cassandra 0.6
- *     profile chooses a token by load and other profiles reject the request
+ * @param tokens the tokens that the node will own; if empty and there is no {@code allocation}, the settings of the
+ *     host or the scenario choose them. The Cassandra 0.6 profile then chooses a token by load
  * @param allocation how the node allocates its tokens if {@code tokens} is empty
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record Bootstrap(NodeId node, Location location, List<Token> tokens, Optional<TokenChoice> allocation)
-        implements Request {
+        implements JoinRequest {
     static final String DONE = "NORMAL: bootstrap completed";
     static final String TOKENS_REQUIRED = "bootstrap requires tokens: only Cassandra 0.6 chooses a token by load";
 
     /** Creates the request with an unmodifiable copy of the tokens. */
+    @API(status = API.Status.INTERNAL)
     public Bootstrap {
         tokens = List.copyOf(tokens);
     }
 
     /** Creates a request without token allocation. */
+    @API(status = API.Status.INTERNAL)
     public Bootstrap(NodeId node, Location location, List<Token> tokens) {
         this(node, location, tokens, Optional.empty());
     }
@@ -78,6 +80,7 @@ public record Bootstrap(NodeId node, Location location, List<Token> tokens, Opti
     }
 
     @Override
+    @API(status = API.Status.INTERNAL)
     public TokenRing after(TokenRing ring) {
         return ring.with(node, location, tokens);
     }
@@ -90,6 +93,7 @@ public record Bootstrap(NodeId node, Location location, List<Token> tokens, Opti
     }
 
     @Override
+    @API(status = API.Status.INTERNAL)
     public List<String> notes() {
         return List.of(node + " must not be in its own seed list, or it joins without streaming");
     }

@@ -25,6 +25,10 @@ public record Cleanup(NodeId node) implements Request {
             List.of(),
             values -> new Cleanup(values.node()));
 
+    /** Applications call {@link #of}. */
+    @API(status = API.Status.INTERNAL)
+    public Cleanup {}
+
     /** {@return a request to clean up the named node} */
     public static Cleanup of(String node) {
         return new Cleanup(new NodeId(node));

@@ -18,6 +18,10 @@ public record ClearSnapshot(NodeId node, SnapshotScope scope) implements Request
             List.of(SnapshotScope.TAG),
             values -> new ClearSnapshot(values.node(), SnapshotScope.of(values)));
 
+    /** Applications call {@link #of}. */
+    @API(status = API.Status.INTERNAL)
+    public ClearSnapshot {}
+
     /**
      * {@return a request to delete a snapshot of the named node}
      *

@@ -33,12 +33,17 @@ public record Decommission(NodeId node, boolean force) implements Request {
             List.of(Field.flag("force", "leave even if fewer nodes than the replication factor would remain")),
             values -> new Decommission(values.node(), values.flag("force")));
 
+    /** Applications call {@link #of}. */
+    @API(status = API.Status.INTERNAL)
+    public Decommission {}
+
     /** {@return a request to decommission the named node, without force} */
     public static Decommission of(String node) {
         return new Decommission(new NodeId(node), false);
     }
 
     /** {@return a copy that proceeds even if fewer nodes than the replication factor would remain} */
+    @API(status = API.Status.INTERNAL)
     public Decommission withForce() {
         return new Decommission(node, true);
     }
@@ -68,6 +73,7 @@ public record Decommission(NodeId node, boolean force) implements Request {
     }
 
     @Override
+    @API(status = API.Status.INTERNAL)
     public TokenRing after(TokenRing ring) {
         return ring.without(node);
     }

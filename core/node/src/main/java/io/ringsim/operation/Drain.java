@@ -26,6 +26,10 @@ public record Drain(NodeId node) implements Request {
     /** The time allowed for the shutdown announcement to reach the other nodes. */
     private static final Duration ANNOUNCE_DELAY = Duration.ofSeconds(2);
 
+    /** Applications call {@link #of}. */
+    @API(status = API.Status.INTERNAL)
+    public Drain {}
+
     /** {@return a request to drain the named node} */
     public static Drain of(String node) {
         return new Drain(new NodeId(node));

@@ -21,6 +21,10 @@ public record FlushMemtables(NodeId node) implements Request {
             List.of(),
             values -> new FlushMemtables(values.node()));
 
+    /** Applications call {@link #of}. */
+    @API(status = API.Status.INTERNAL)
+    public FlushMemtables {}
+
     /** {@return a request to flush the named node} */
     public static FlushMemtables of(String node) {
         return new FlushMemtables(new NodeId(node));

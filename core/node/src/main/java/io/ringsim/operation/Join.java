@@ -18,20 +18,23 @@ import org.apiguardian.api.API;
  * A request to join the ring immediately without streaming any data, like a seed or a node with {@code auto_bootstrap:
  * false}. The request is rejected if a member with the same name exists. Immutable.
  *
- * @param tokens the tokens that the node will own
+ * @param tokens the tokens that the node will own; if empty and there is no {@code allocation}, the settings of the
+ *     host or the scenario choose them
  * @param allocation how the node allocates its tokens if {@code tokens} is empty
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record Join(NodeId node, Location location, List<Token> tokens, Optional<TokenChoice> allocation)
-        implements Request {
+        implements JoinRequest {
     static final String DONE = "NORMAL: joined without streaming";
 
     /** Creates the request with an unmodifiable copy of the tokens. */
+    @API(status = API.Status.INTERNAL)
     public Join {
         tokens = List.copyOf(tokens);
     }
 
     /** Creates a request without token allocation. */
+    @API(status = API.Status.INTERNAL)
     public Join(NodeId node, Location location, List<Token> tokens) {
         this(node, location, tokens, Optional.empty());
     }
@@ -73,6 +76,7 @@ public record Join(NodeId node, Location location, List<Token> tokens, Optional<
     }
 
     @Override
+    @API(status = API.Status.INTERNAL)
     public TokenRing after(TokenRing ring) {
         return ring.with(node, location, tokens);
     }

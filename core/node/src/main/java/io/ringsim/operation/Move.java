@@ -31,6 +31,10 @@ public record Move(NodeId node, Token token) implements Request {
             List.of(Field.required("token", Kind.TOKEN, "the new token", "42")),
             values -> new Move(values.node(), values.token("token")));
 
+    /** Applications call {@link #of}. */
+    @API(status = API.Status.INTERNAL)
+    public Move {}
+
     /** {@return a request to move the named node to a token} */
     public static Move of(String node, Token token) {
         return new Move(new NodeId(node), token);
@@ -68,6 +72,7 @@ public record Move(NodeId node, Token token) implements Request {
     }
 
     @Override
+    @API(status = API.Status.INTERNAL)
     public TokenRing after(TokenRing ring) {
         return ring.with(node, ring.location(node), List.of(token));
     }

@@ -32,17 +32,23 @@ public record Rebuild(NodeId node, Optional<String> fromDatacenter, Optional<Str
                     Field.optional("keyspace", Kind.KEYSPACE, "rebuild only this keyspace", "shop")),
             values -> new Rebuild(values.node(), values.text("from"), values.text("keyspace")));
 
+    /** Applications call {@link #of}. */
+    @API(status = API.Status.INTERNAL)
+    public Rebuild {}
+
     /** {@return a request to rebuild all keyspaces of the named node, from any datacenter} */
     public static Rebuild of(String node) {
         return new Rebuild(new NodeId(node), Optional.empty(), Optional.empty());
     }
 
     /** {@return a copy that streams only from this datacenter} */
+    @API(status = API.Status.INTERNAL)
     public Rebuild from(String datacenter) {
         return new Rebuild(node, Optional.of(datacenter), keyspace);
     }
 
     /** {@return a copy that rebuilds only this keyspace} */
+    @API(status = API.Status.INTERNAL)
     public Rebuild withKeyspace(String name) {
         return new Rebuild(node, fromDatacenter, Optional.of(name));
     }
@@ -74,6 +80,7 @@ public record Rebuild(NodeId node, Optional<String> fromDatacenter, Optional<Str
     }
 
     @Override
+    @API(status = API.Status.INTERNAL)
     public List<String> notes() {
         return List.of("each range comes from one replica, which may have missed writes: run repair afterwards");
     }

@@ -28,6 +28,10 @@ public record RemoveNode(NodeId node) implements Request {
             "Removes a dead node from the ring and re-replicates its data from the remaining replicas.",
             RemoveNode::new);
 
+    /** Applications call {@link #of}. */
+    @API(status = API.Status.INTERNAL)
+    public RemoveNode {}
+
     /** {@return a request to remove the named dead node} */
     public static RemoveNode of(String node) {
         return new RemoveNode(new NodeId(node));
@@ -40,6 +44,7 @@ public record RemoveNode(NodeId node) implements Request {
     }
 
     @Override
+    @API(status = API.Status.INTERNAL)
     public String nodetoolName() {
         return "removenode";
     }
@@ -62,6 +67,7 @@ public record RemoveNode(NodeId node) implements Request {
     }
 
     @Override
+    @API(status = API.Status.INTERNAL)
     public TokenRing after(TokenRing ring) {
         return ring.without(node);
     }
@@ -73,6 +79,7 @@ public record RemoveNode(NodeId node) implements Request {
     }
 
     @Override
+    @API(status = API.Status.INTERNAL)
     public List<String> notes() {
         return List.of(REPAIR_AFTERWARDS);
     }

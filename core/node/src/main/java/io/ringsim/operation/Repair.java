@@ -52,42 +52,53 @@ public record Repair(NodeId node, RepairOptions options) implements Request {
                     Field.flag("incremental", "not supported: every repair is a full repair")),
             Repair::read);
 
+    /** Applications call {@link #of}. */
+    @API(status = API.Status.INTERNAL)
+    public Repair {}
+
     /** {@return a request for a full, parallel repair of all keyspaces and ranges of the named node} */
     public static Repair of(String node) {
         return new Repair(new NodeId(node), RepairOptions.ALL);
     }
 
     /** {@return a copy that repairs only these keyspaces, or all if there are none} */
+    @API(status = API.Status.INTERNAL)
     public Repair withKeyspaces(String... names) {
         return with(copy().keyspaces(List.of(names)));
     }
 
     /** {@return a copy in which only the replicas of these datacenters take part} They must include the node's. */
+    @API(status = API.Status.INTERNAL)
     public Repair withDatacenters(String... names) {
         return with(copy().datacenters(List.of(names)));
     }
 
     /** {@return a copy in which only the named replicas take part} They must include the node. */
+    @API(status = API.Status.INTERNAL)
     public Repair withHosts(String... names) {
         return with(copy().hosts(Stream.of(names).map(NodeId::new).toList()));
     }
 
     /** {@return a copy that repairs only the node's primary ranges} */
+    @API(status = API.Status.INTERNAL)
     public Repair withPrimaryRange() {
         return with(copy().isPrimaryOnly(true));
     }
 
     /** {@return a copy that repairs only this range} It must lie within one range of the node. */
+    @API(status = API.Status.INTERNAL)
     public Repair withRange(TokenRange range) {
         return with(copy().start(List.of(range.left())).end(List.of(range.right())));
     }
 
     /** {@return a copy with another number of replicas that build their Merkle trees at the same time} */
+    @API(status = API.Status.INTERNAL)
     public Repair withParallelism(Parallelism parallelism) {
         return with(copy().parallelism(parallelism));
     }
 
     /** {@return a copy that only reports mismatches, without streaming} */
+    @API(status = API.Status.INTERNAL)
     public Repair withPreview() {
         return with(copy().isPreview(true));
     }
@@ -174,6 +185,7 @@ public record Repair(NodeId node, RepairOptions options) implements Request {
     }
 
     @Override
+    @API(status = API.Status.INTERNAL)
     public List<String> notes() {
         return List.of("the amount of data streamed depends on the mismatches: run the repair with preview first");
     }

@@ -53,6 +53,7 @@ public record RepairOptions(
             List.of(), List.of(), false, Parallelism.PARALLEL, false, List.of(), List.of(), List.of(), false);
 
     /** Creates the options with unmodifiable copies of the lists. */
+    @API(status = API.Status.INTERNAL)
     public RepairOptions {
         keyspaces = List.copyOf(keyspaces);
         datacenters = List.copyOf(datacenters);

@@ -25,7 +25,11 @@ import org.apiguardian.api.API;
  * @param location the datacenter and rack of the replacement node
  */
 @API(status = API.Status.EXPERIMENTAL)
-public record Replace(NodeId node, NodeId replaced, Location location) implements Request {
+public record Replace(NodeId node, NodeId replaced, Location location) implements JoinRequest {
+    /** Applications call {@link #of}. */
+    @API(status = API.Status.INTERNAL)
+    public Replace {}
+
     /** {@return a request that the named node, in the given datacenter and rack, replaces a dead member} */
     public static Replace of(String node, String dead, Location location) {
         return new Replace(new NodeId(node), new NodeId(dead), location);
@@ -44,6 +48,7 @@ public record Replace(NodeId node, NodeId replaced, Location location) implement
     }
 
     @Override
+    @API(status = API.Status.INTERNAL)
     public Optional<NodeId> dead() {
         return Optional.of(replaced);
     }
@@ -62,6 +67,7 @@ public record Replace(NodeId node, NodeId replaced, Location location) implement
     }
 
     @Override
+    @API(status = API.Status.INTERNAL)
     public TokenRing after(TokenRing ring) {
         return ring.without(replaced).with(node, location, ring.tokensOf(replaced));
     }
@@ -73,6 +79,7 @@ public record Replace(NodeId node, NodeId replaced, Location location) implement
     }
 
     @Override
+    @API(status = API.Status.INTERNAL)
     public List<String> notes() {
         return List.of(RemoveNode.REPAIR_AFTERWARDS);
     }

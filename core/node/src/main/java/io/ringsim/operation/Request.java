@@ -22,13 +22,18 @@ import org.apiguardian.api.API;
  * hosts forward them, and observers use them to identify the running operation. Implementations
  * are immutable.
  *
+ * <pre>{@code
+ * List<Request> requests = List.of(
+ *         Bootstrap.of("n4", new Location("dc1", "r1"), 16),
+ *         Repair.of("n1").withKeyspaces("shop"),
+ *         Decommission.of("n2").withForce());
+ * }</pre>
+ *
  * <p>Each request has a factory {@code of} for its required parts, and methods that return a copy with an optional part,
  * as in {@code Alter.of("n1", 4).withKeyspace("shop")}. They throw an {@link IllegalArgumentException} if the name of a node
  * is empty or contains white space. They do not check the names against a ring.
  *
- * <p>A new kind of operation needs a record that implements this interface, an {@link OperationKind}, a class with its
- * steps, built on {@link Steps}, and a test. Adding a {@link RequestForm} makes the operation available in scenarios, plans and host
- * commands.
+ * <p>RingSim provides all implementations.
  */
 @API(status = API.Status.EXPERIMENTAL)
 public interface Request {
@@ -48,16 +53,19 @@ public interface Request {
      * {@return the operation's name in nodetool and in node logs, such as {@code removenode}} Defaults to
      * {@link #name}.
      */
+    @API(status = API.Status.INTERNAL)
     default String nodetoolName() {
         return name();
     }
 
     /** {@return the member that the operation assumes to be dead, or empty if there is none} */
+    @API(status = API.Status.INTERNAL)
     default Optional<NodeId> dead() {
         return isRunByAnotherNode() ? Optional.of(node()) : Optional.empty();
     }
 
     /** {@return true if another member runs the operation because the target node is dead} */
+    @API(status = API.Status.INTERNAL)
     default boolean isRunByAnotherNode() {
         return kind().has(Effect.TARGETS_DEAD_NODE);
     }
@@ -97,6 +105,7 @@ public interface Request {
     }
 
     /** {@return the token ring after the operation has completed} */
+    @API(status = API.Status.INTERNAL)
     default TokenRing after(TokenRing ring) {
         return ring;
     }
@@ -111,6 +120,7 @@ public interface Request {
      * {@return advice on what the operator must do before or after the operation, as an unmodifiable list that may be
      * empty}
      */
+    @API(status = API.Status.INTERNAL)
     default List<String> notes() {
         return List.of();
     }

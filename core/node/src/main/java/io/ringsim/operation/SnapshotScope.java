@@ -23,11 +23,13 @@ public record SnapshotScope(String name, Optional<String> keyspace, Optional<Str
     static final Field TABLE = Field.optional("table", Kind.NAME, "only the table of this name", "orders");
 
     /** Creates the scope. Throws an {@link IllegalArgumentException} if the name is not valid as the name of a directory. */
+    @API(status = API.Status.INTERNAL)
     public SnapshotScope {
         FormValues.requireName(name);
     }
 
     /** Creates the scope of all tables. */
+    @API(status = API.Status.INTERNAL)
     public SnapshotScope(String name) {
         this(name, Optional.empty(), Optional.empty());
     }

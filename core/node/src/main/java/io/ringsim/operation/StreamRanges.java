@@ -35,6 +35,7 @@ import org.apiguardian.api.API;
 public record StreamRanges(NodeId node, NodeId target, String keyspace, List<String> tables, List<TokenRange> ranges)
         implements Request {
     /** Creates the request with unmodifiable copies of the lists. */
+    @API(status = API.Status.INTERNAL)
     public StreamRanges {
         tables = List.copyOf(tables);
         ranges = List.copyOf(ranges);
@@ -46,11 +47,13 @@ public record StreamRanges(NodeId node, NodeId target, String keyspace, List<Str
     }
 
     /** {@return a copy that streams only these tables, or all if there are none} */
+    @API(status = API.Status.INTERNAL)
     public StreamRanges withTables(String... names) {
         return new StreamRanges(node, target, keyspace, List.of(names), ranges);
     }
 
     /** {@return a copy that streams only these ranges, or all if the list is empty} */
+    @API(status = API.Status.INTERNAL)
     public StreamRanges withRanges(List<TokenRange> only) {
         return new StreamRanges(node, target, keyspace, tables, only);
     }

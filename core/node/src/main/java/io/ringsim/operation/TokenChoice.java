@@ -32,6 +32,7 @@ public record TokenChoice(int count, int replicationFactor, Optional<String> key
      *
      * @throws IllegalArgumentException if a number is less than 1
      */
+    @API(status = API.Status.INTERNAL)
     public TokenChoice {
         if (count < 1 || replicationFactor < 1) {
             throw new IllegalArgumentException("the token count and the replication factor must be at least 1, but are "
@@ -40,6 +41,7 @@ public record TokenChoice(int count, int replicationFactor, Optional<String> key
     }
 
     /** Creates the settings of {@code allocate_tokens_for_local_replication_factor}. */
+    @API(status = API.Status.INTERNAL)
     public TokenChoice(int count, int replicationFactor) {
         this(count, replicationFactor, Optional.empty());
     }

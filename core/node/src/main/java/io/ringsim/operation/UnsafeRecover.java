@@ -28,12 +28,17 @@ public record UnsafeRecover(NodeId node, boolean force) implements Request {
             List.of(Field.flag("force", "confirm that the missing voters will never return")),
             values -> new UnsafeRecover(values.node(), values.flag("force")));
 
+    /** Applications call {@link #of}. */
+    @API(status = API.Status.INTERNAL)
+    public UnsafeRecover {}
+
     /** {@return a request to recover with the metadata of the named node} It is refused without {@link #withForce}. */
     public static UnsafeRecover of(String node) {
         return new UnsafeRecover(new NodeId(node), false);
     }
 
     /** {@return a copy that confirms that the other voters will never return} */
+    @API(status = API.Status.INTERNAL)
     public UnsafeRecover withForce() {
         return new UnsafeRecover(node, true);
     }
@@ -51,6 +56,7 @@ public record UnsafeRecover(NodeId node, boolean force) implements Request {
     }
 
     @Override
+    @API(status = API.Status.INTERNAL)
     public List<String> notes() {
         return List.of("no data is streamed: remove or replace the lost nodes afterwards");
     }

@@ -6,7 +6,6 @@ import io.ringsim.host.local.EmbeddedRing;
 import io.ringsim.input.MalformedTextException;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
-import io.ringsim.operation.Decommission;
 import io.ringsim.operation.FormValues;
 import io.ringsim.operation.LoadSnapshot;
 import io.ringsim.operation.Operation;
@@ -238,7 +237,7 @@ final class AdminOperations {
     }
 
     private void drain(HttpResponder response) throws IOException {
-        outcome(response, Outcomes.json(host.drain().join().problems()));
+        outcome(response, Outcomes.json(host.drain().join()));
     }
 
     private void maintain(HttpResponder response, List<NodeId> nodes, RingHost.MaintenanceTask task)
@@ -258,7 +257,7 @@ final class AdminOperations {
 
     /** Takes all nodes out of the ring, and then stops the host, even if the client has disconnected. The process then exits. */
     private void leave(HttpResponder response, boolean force) throws IOException {
-        var leave = host.run(Decommission.class::isInstance, replyTo -> new RingHost.Leave(force, replyTo));
+        var leave = host.run(replyTo -> new RingHost.Leave(force, replyTo));
         try {
             stream(response, leave::follow);
         } finally {
@@ -282,7 +281,12 @@ final class AdminOperations {
     private boolean cancelRepairs(List<NodeId> nodes) {
         boolean hasCancelled = false;
         for (var node : nodes) {
-            hasCancelled |= host.node(node.value()).cancelRepair().outcome().join() instanceof Operation.Completed;
+            hasCancelled |= host.node(node.value())
+                            .cancelRepair()
+                            .outcome()
+                            .toCompletableFuture()
+                            .join()
+                    instanceof Operation.Completed;
         }
         return hasCancelled;
     }
@@ -294,7 +298,9 @@ final class AdminOperations {
         return nodes.isEmpty()
                 ? CompletableFuture.completedFuture(
                         new Operation.Refused("no node of this host is joining or repairing"))
-                : inTurn(lastFirst, node -> host.node(node.value()).cancelJoin().outcome());
+                : inTurn(
+                        lastFirst,
+                        node -> host.node(node.value()).cancelJoin().outcome().toCompletableFuture());
     }
 
     /** Runs an operation for one item after the other, and returns the first outcome that is not {@code Completed}, or the last one. */

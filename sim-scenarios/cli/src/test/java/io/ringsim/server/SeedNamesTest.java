@@ -29,7 +29,8 @@ class SeedNamesTest {
             var second = two.host();
             Wait.until("the hosts have met", () -> reason(second).contains("have met: h1, h2"));
 
-            assertThat(second.foundRing().outcome().join()).isInstanceOf(Operation.Completed.class);
+            assertThat(second.foundRing().outcome().toCompletableFuture().join())
+                    .isInstanceOf(Operation.Completed.class);
 
             Wait.until(
                     "both nodes serve",
@@ -38,7 +39,7 @@ class SeedNamesTest {
             Wait.until(
                     "the first host knows both nodes",
                     () -> state(first).endpoints().size() == 2);
-            assertThat(first.foundRing().outcome().join()).isInstanceOf(Operation.Refused.class);
+            assertThat(first.foundRing().outcome().toCompletableFuture().join()).isInstanceOf(Operation.Refused.class);
         }
     }
 

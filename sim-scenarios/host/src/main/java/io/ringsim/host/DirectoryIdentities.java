@@ -3,7 +3,7 @@ package io.ringsim.host;
 import static java.util.Objects.requireNonNull;
 
 import io.ringsim.host.cluster.LinesFile;
-import io.ringsim.operation.Bootstrap;
+import io.ringsim.operation.JoinRequest;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.storage.MissingData;
@@ -134,7 +134,7 @@ public final class DirectoryIdentities {
     static List<NodeId> nodes(HostSettings settings, HostDisks disks) throws IOException {
         return Stream.concat(
                         settings.nodes().keySet().stream(),
-                        NodeStartup.addedNodes(settings, disks).stream().map(Bootstrap::node))
+                        NodeStartup.addedNodes(settings, disks).stream().map(JoinRequest::node))
                 .toList();
     }
 

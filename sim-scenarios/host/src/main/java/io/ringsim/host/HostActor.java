@@ -21,7 +21,6 @@ import io.ringsim.host.RingHost.CancelJoin;
 import io.ringsim.host.RingHost.Command;
 import io.ringsim.host.RingHost.CrashNode;
 import io.ringsim.host.RingHost.Drain;
-import io.ringsim.host.RingHost.Drained;
 import io.ringsim.host.RingHost.FindNode;
 import io.ringsim.host.RingHost.ForceRemoval;
 import io.ringsim.host.RingHost.Found;
@@ -41,10 +40,10 @@ import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.node.NodeSettings;
 import io.ringsim.operation.Decommission;
+import io.ringsim.operation.JoinRequest;
 import io.ringsim.operation.Move;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.Repair;
-import io.ringsim.operation.Request;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Randomness;
@@ -69,7 +68,6 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -92,14 +90,8 @@ final class HostActor extends AbstractBehavior<Command> {
     /** Passes the shutdown of an application on to the {@link ClusterFollower}. */
     record HandOver(ClusterFollower.HandOver request) implements Internal {}
 
-    /**
-     * Runs an operation with an {@link OperationTracker}. A supervisor does that in place of its host.
-     *
-     * @param isOwn selects the requests whose events are the operation's progress
-     */
-    record Run(
-            Predicate<Request> isOwn, Function<ActorRef<Operation.Outcome>, Command> command, RingOperation operation)
-            implements Internal {}
+    /** Sends a command through an {@link OperationTracker}. A supervisor does that in place of its host. */
+    record Run(Function<ActorRef<Operation.Outcome>, Command> command, RingOperation operation) implements Internal {}
 
     /** See {@link RingNode#accept}. */
     record Accept(NodeId node, ActorRef<? super Operation.Outcome> replyTo) implements Internal {}
@@ -165,7 +157,7 @@ final class HostActor extends AbstractBehavior<Command> {
     private final Set<ActorRef<? super Node.Event>> watchers = new LinkedHashSet<>();
     private final List<Waiter> awaitingStart = new ArrayList<>();
     private final List<Waiter> awaitingStop = new ArrayList<>();
-    private final List<ActorRef<? super Drained>> awaitingDrain = new ArrayList<>();
+    private final List<ActorRef<? super Operation.Outcome>> awaitingDrain = new ArrayList<>();
     /** The nodes that stopped without a successful flush, each with a message. */
     private final SortedMap<NodeId, String> flushFailures = new TreeMap<>();
 
@@ -250,7 +242,7 @@ final class HostActor extends AbstractBehavior<Command> {
                 .onMessage(GetState.class, this::onGetState)
                 .onMessage(FindNode.class, this::onFindNode)
                 .onMessage(AwaitNode.class, await -> awaitStart(await.node(), await.replyTo()))
-                .onMessage(BootstrapNode.class, this::onBootstrapNode)
+                .onMessage(BootstrapNode.class, bootstrap -> onOperate(bootstrap.operate()))
                 .onMessage(StopNode.class, stop -> onStopNode(stop.node(), stop.replyTo(), this::flushAndStop))
                 .onMessage(CrashNode.class, crash -> onStopNode(crash.node(), crash.replyTo(), this::crash))
                 .onMessage(StartNode.class, this::onStartNode)
@@ -414,7 +406,8 @@ final class HostActor extends AbstractBehavior<Command> {
                     throw new IOException(refusal.get());
                 }
             }
-            wiring.prepareLaunch(getContext().getSystem(), node, starts.joiningTokens(node), starts.tokenOrigin(node));
+            wiring.prepareLaunch(
+                    getContext().getSystem(), node, starts.joining(node).tokens(), starts.tokenOrigin(node));
             var own = starts.settingsOf(node);
             spawn(node, founding.map(own::withFounding).orElse(own));
         } catch (IOException failed) {
@@ -559,9 +552,8 @@ final class HostActor extends AbstractBehavior<Command> {
                 && moved.event() instanceof Operation.Ended ended
                 && ended.outcome() instanceof Operation.Failed failed
                 && nodes.canRetryAddition(moved.node())) {
-            var problem =
-                    "its bootstrap failed, and may block other joins until the node is added again or its join is cancelled: "
-                            + failed.reason();
+            var problem = "its " + moved.request().name()
+                    + " failed, and may block other joins until it is requested again or cancelled: " + failed.reason();
             getContext().getLog().warn("{}: {}", moved.node(), problem);
             nodes.problem(moved.node(), Optional.of(problem));
         }
@@ -594,7 +586,8 @@ final class HostActor extends AbstractBehavior<Command> {
                         ? node.and(absenceOf(node.node()).problem().orElse(""))
                         : node)
                 .toList();
-        command.replyTo().tell(new State(phase, all, layer.endpoints(), streams.netstats(), metrics));
+        command.replyTo()
+                .tell(new State(phase, all, nodes.allActors(), layer.endpoints(), streams.netstats(), metrics));
         return this;
     }
 
@@ -630,39 +623,53 @@ final class HostActor extends AbstractBehavior<Command> {
         return isMember && listeners.isPresent() ? listeners.get().outcome(node) : outcome;
     }
 
-    private Behavior<Command> onBootstrapNode(BootstrapNode command) {
-        var node = command.node();
-        if (phase != Phase.RUNNING) {
-            return refuse(command.replyTo(), "this host is " + phase);
-        } else if (following.isPresent() && !nodes.has(node)) {
-            return refuse(command.replyTo(), "follow-cluster needs one node per member; start another member instead");
-        } else if (nodes.canRetryAddition(node)
-                && starts.locationOf(node).equals(command.location())
-                && command.tokens().isEmpty()) {
+    /** Runs a bootstrap, a join or a replacement. Creates the node first, if the host does not have it. */
+    private Behavior<Command> join(JoinRequest request, ActorRef<? super Operation.Outcome> replyTo) {
+        var node = request.node();
+        var refusal = joinRejectionReason(request);
+        if (refusal.isPresent()) {
+            return refuse(replyTo, refusal.get());
+        }
+        boolean isNew = !nodes.has(node);
+        boolean canChange =
+                nodes.isUnusedAddition(node) && starts.locationOf(node).equals(request.location());
+        if (isNew || canChange) {
+            try {
+                starts.add(request);
+            } catch (IOException failed) {
+                return refuse(replyTo, "cannot write to the data directory: " + failed.getMessage());
+            }
+        }
+        if (isNew) {
+            nodes.add(node);
+            scheduleRepairs(node);
+            start(node);
+        } else if (nodes.canRetryAddition(node)) {
             nodes.problem(node, Optional.empty());
-            return onOperate(new Operate(starts.joining(node), command.replyTo()));
-        } else if (isNameInUse(node)) {
-            return refuse(command.replyTo(), "the ring already has a node " + node);
+        }
+        return operate(new Operate(request, replyTo), false);
+    }
+
+    private Optional<String> joinRejectionReason(JoinRequest request) {
+        var node = request.node();
+        var partitioner = settings.ring().partitioner();
+        if (phase != Phase.RUNNING) {
+            return Optional.of("this host is " + phase);
+        } else if (!request.tokens().stream().allMatch(partitioner::owns)) {
+            return Optional.of("the tokens of " + node + " are not those of the ring's " + partitioner.name());
         } else if (nodes.has(node)) {
-            return refuse(
-                    command.replyTo(),
-                    "this host already has the directory of a node " + node + "; use another name, or another host");
+            return Optional.empty();
+        } else if (following.isPresent()) {
+            return Optional.of("follow-cluster needs one node per member; start another member instead");
+        } else if (isNameInUse(node)) {
+            return Optional.of("the ring already has a node " + node + "; use another name");
         } else if (!NODE_NAME.matcher(node.value()).matches()) {
-            return refuse(
-                    command.replyTo(),
+            return Optional.of(
                     "the name " + node + " must consist of letters, digits, '.', '_' and '-', and end in a number");
         } else if (listeners.filter(all -> !all.hasPortFor(node)).isPresent()) {
-            return refuse(command.replyTo(), "the number of " + node + " is too large for a CQL port");
+            return Optional.of("the number of " + node + " is too large for a CQL port");
         }
-        try {
-            starts.add(node, command.location(), command.tokens());
-        } catch (IOException failed) {
-            return refuse(command.replyTo(), "cannot write to the data directory: " + failed.getMessage());
-        }
-        nodes.add(node);
-        scheduleRepairs(node);
-        start(node);
-        return onOperate(new Operate(starts.joining(node), command.replyTo()));
+        return Optional.empty();
     }
 
     private boolean isNameInUse(NodeId node) {
@@ -759,7 +766,9 @@ final class HostActor extends AbstractBehavior<Command> {
     }
 
     private Behavior<Command> onOperate(Operate command) {
-        return operate(command, false);
+        return command.request() instanceof JoinRequest request
+                ? join(starts.withTokens(request), command.replyTo())
+                : operate(command, false);
     }
 
     private Behavior<Command> operate(Operate command, boolean isScheduled) {
@@ -918,7 +927,10 @@ final class HostActor extends AbstractBehavior<Command> {
             directories.finish();
         }
         if (phase == Phase.DRAINED) {
-            awaitingDrain.forEach(replyTo -> replyTo.tell(new Drained(List.copyOf(flushFailures.values()))));
+            Operation.Outcome outcome = flushFailures.isEmpty()
+                    ? new Operation.Completed(List.of())
+                    : new Operation.Failed(String.join("; ", flushFailures.values()), List.of());
+            awaitingDrain.forEach(replyTo -> replyTo.tell(outcome));
             awaitingDrain.clear();
         }
     }

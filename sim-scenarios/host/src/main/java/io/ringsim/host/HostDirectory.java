@@ -2,7 +2,7 @@ package io.ringsim.host;
 
 import io.ringsim.host.cluster.FoundingState;
 import io.ringsim.host.cluster.LinesFile;
-import io.ringsim.operation.Bootstrap;
+import io.ringsim.operation.JoinRequest;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.NodeRecord;
@@ -102,7 +102,7 @@ public final class HostDirectory implements Closeable {
         }
         checkFiles(settings, disks);
         var added = NodeStartup.addedNodes(settings, disks).stream()
-                .map(Bootstrap::node)
+                .map(JoinRequest::node)
                 .toList();
         for (var node : disks.nodes()) {
             if (!added.contains(node)) {

@@ -377,16 +377,20 @@ public final class HostKeys {
         var all = (clients == 0
                         ? settings
                         : settings.with(new HostSettings.ClientPorts(bindAddress(), clients, admission)))
-                .withTokens(tokens(ring.partitioner()))
                 .with(joining(settings.nodes().keySet()))
                 .with(tuning())
                 .with(warnings())
                 .withRole(text("role"));
+        for (var tokens : tokens(ring.partitioner()).entrySet()) {
+            if (all.nodes().containsKey(tokens.getKey())) { // hosts can share one file
+                all = all.withTokens(tokens.getKey().value(), tokens.getValue());
+            }
+        }
         // An application has not secured or opened a port that it did not ask for.
         return application.isEmpty()
                         || isChanged("stream-port")
                         || internodeTls().isSetForPeers()
-                ? all.with(channels())
+                ? all.withChannels(channels())
                 : all;
     }
 

@@ -8,6 +8,7 @@ import akka.actor.typed.javadsl.AskPattern;
 import io.ringsim.client.RequestListener;
 import io.ringsim.cql.server.Interceptor;
 import io.ringsim.network.Network;
+import io.ringsim.operation.Operation;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.Membership;
 import io.ringsim.spi.StartupLog;
@@ -91,12 +92,12 @@ public record HostParts(
     }
 
     private static CompletionStage<Done> drain(ActorSystem<RingHost.Command> system) {
-        return AskPattern.<RingHost.Command, RingHost.Drained>ask(
+        return AskPattern.<RingHost.Command, Operation.Outcome>ask(
                         system, RingHost.Drain::new, DRAIN_TIMEOUT, system.scheduler())
                 .thenApply(drained -> {
-                    drained.problems()
-                            .forEach(problem ->
-                                    system.log().warn("a node did not flush before the shutdown: {}", problem));
+                    if (drained instanceof Operation.Failed failed) {
+                        system.log().warn("a node did not flush before the shutdown: {}", failed.reason());
+                    }
                     return Done.getInstance();
                 });
     }

@@ -32,6 +32,13 @@ import org.immutables.value.Value;
  * The settings of a {@link RingHost}. {@link #create} reads them from the keys of {@code ringsim.host}.
  * Immutable and thread-safe.
  *
+ * <pre>{@code
+ * RingHost start(ActorSystem<?> system) {
+ *     var settings = HostSettings.create(system).withNodes("shop", 3).withDirectory(Path.of("ring"));
+ *     return Ring.get(system).init(settings);
+ * }
+ * }</pre>
+ *
  * @param ring the settings that must be the same on all hosts of the ring
  * @param location the datacenter and rack of the nodes that {@code locations} does not list
  * @param locations the datacenters and racks of individual nodes; empty by default
@@ -422,13 +429,16 @@ public record HostSettings(
     }
 
     /**
-     * {@return a copy with fixed initial tokens}
+     * {@return a copy in which a node has fixed initial tokens}
      *
-     * @param tokens the tokens of each node; nodes that are not listed keep their setting
+     * @param name a node of this host
+     * @throws IllegalArgumentException if the host has no such node
      */
-    public HostSettings withTokens(SortedMap<NodeId, List<Token>> tokens) {
+    public HostSettings withTokens(String name, List<Token> tokens) {
         var all = new TreeMap<>(nodes);
-        all.replaceAll((node, own) -> tokens.getOrDefault(node, own));
+        if (all.replace(new NodeId(name), List.copyOf(tokens)) == null) {
+            throw new IllegalArgumentException("this host has no node " + name + "; it has " + nodes.keySet());
+        }
         return copy().nodes(all).build();
     }
 
@@ -437,17 +447,13 @@ public record HostSettings(
      *
      * @param settings the address and TLS settings of those connections
      */
-    public HostSettings with(DataChannelSettings settings) {
-        return withChannels(Optional.of(settings));
+    public HostSettings withChannels(DataChannelSettings settings) {
+        return copy().channels(Optional.of(settings)).build();
     }
 
     /** {@return a copy that streams files as messages} */
     public HostSettings withoutChannels() {
-        return withChannels(Optional.empty());
-    }
-
-    private HostSettings withChannels(Optional<DataChannelSettings> changed) {
-        return copy().channels(changed).build();
+        return copy().channels(Optional.empty()).build();
     }
 
     /** {@return a copy whose nodes accept CQL clients} */

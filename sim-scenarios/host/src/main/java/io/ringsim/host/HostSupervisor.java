@@ -21,6 +21,7 @@ import io.ringsim.host.HostActor.HandOver;
 import io.ringsim.host.HostActor.Run;
 import io.ringsim.host.RingHost.Command;
 import io.ringsim.host.cluster.LinesFile;
+import io.ringsim.operation.Operation;
 import io.ringsim.probe.Probe;
 import io.ringsim.spi.BlockingIo;
 import java.io.IOException;
@@ -35,6 +36,9 @@ import java.util.stream.Stream;
  * Does for an embedded host what the process does for a deployed one, without touching the application's actor system.
  * It locks the directory, runs the {@link HostActor} and forwards its commands, restarts it when it must rejoin, and
  * drains it at the end. The {@link RingGateway} lets one supervisor start at a time.
+ *
+ * <p>A command that {@linkplain ExpectsOutcome expects an outcome} becomes a {@link Run}, as the call of a method does. A run
+ * waits for the host to start, and ends when this actor stops at the latest.
  */
 final class HostSupervisor {
     /** A message for the supervisor itself. All other commands are for its host. */
@@ -53,10 +57,13 @@ final class HostSupervisor {
     /** The host also publishes views after its drain, when the supervisor has stopped. */
     record ViewChanged(HostView view) implements Control, DeadLetterSuppression {}
 
-    /** The host's directory belongs to another ring than its cluster. */
+    /** The host must not run: its directory belongs to another ring than its cluster, or the actor system has a host. */
     record Refused(String message) implements Control {}
 
-    private record Drained(List<String> problems) implements Control {}
+    /** Another supervisor waits for this one to stop. It is refused, unless this one is stopping. */
+    record SecondHost(ActorRef<Command> supervisor) implements Control, DeadLetterSuppression {}
+
+    private record Drained(Operation.Outcome outcome) implements Control {}
 
     /** The opened directory, and the settings as adapted to it. */
     private record Setup(HostSettings settings, HostDisks disks) {}
@@ -79,8 +86,21 @@ final class HostSupervisor {
             return new Host(setup, actor, view, isSettled, runs.toList());
         }
 
-        boolean hasStarted() {
-            return view.acceptsOperations() && (isSettled || view.coordinator().isEmpty());
+        Host adding(Run run) {
+            return withWaiting(Stream.concat(waiting.stream(), Stream.of(run)));
+        }
+
+        /** Returns whether a command need not wait any longer. A node that is joining can be stopped, or its join cancelled. */
+        boolean accepts(Command command) {
+            boolean hasStarted =
+                    view.acceptsOperations() && (isSettled || view.coordinator().isEmpty());
+            boolean controlsNode = command instanceof RingHost.CancelJoin
+                    || command instanceof RingHost.StopNode
+                    || command instanceof RingHost.CrashNode;
+            return hasStarted
+                    || command instanceof RingHost.Init
+                    || command instanceof RingHost.Drain
+                    || (controlsNode && view.hasJoiningNode());
         }
     }
 
@@ -100,6 +120,7 @@ final class HostSupervisor {
     private final ActorRef<RingGateway.Command> gateway;
     private final Optional<CompletableFuture<Done>> terminated;
     private final CompletableFuture<Done> released = new CompletableFuture<>();
+    private final CompletableFuture<Operation.Outcome> stopped = new CompletableFuture<>();
     private final List<Cancellable> shutdownTasks;
 
     // Not part of a state, because release() needs them after an exception too, which ends the actor in its previous
@@ -170,6 +191,7 @@ final class HostSupervisor {
         return withHost(host, this::running)
                 .onMessageEquals(Signal.STOP, () -> drain(host))
                 .onMessageEquals(Signal.REJOIN, () -> rejoin(host))
+                .onMessage(SecondHost.class, second -> refuse(second, host))
                 .onAnyMessage(late -> Behaviors.same())
                 .build();
     }
@@ -177,7 +199,7 @@ final class HostSupervisor {
     /** Waits for the host's actor to stop, and then starts another one. */
     private Behavior<Command> rejoining(Setup setup) {
         return withoutHost(setup.settings())
-                .onSignal(Terminated.class, stopped -> spawnHost(setup))
+                .onSignal(Terminated.class, signal -> spawnHost(setup))
                 .onAnyMessage(late -> Behaviors.same())
                 .build();
     }
@@ -215,9 +237,12 @@ final class HostSupervisor {
         return inAnyState(host.setup().settings())
                 .onMessage(ViewChanged.class, changed -> next.apply(host.withView(publish(changed.view()))))
                 .onMessageEquals(Signal.SETTLED, () -> next.apply(host.settled()))
+                .onMessage(RingHost.AwaitReady.class, await -> onAwaitReady(await.replyTo()))
+                .onMessage(Run.class, run -> next.apply(host.adding(run)))
                 .onMessage(
-                        Run.class,
-                        run -> next.apply(host.withWaiting(Stream.concat(host.waiting().stream(), Stream.of(run)))))
+                        Command.class,
+                        ExpectsOutcome.class::isInstance,
+                        command -> next.apply(host.adding(runOf((ExpectsOutcome) command))))
                 .onMessage(Command.class, HostSupervisor::isForHost, command -> forward(command, host));
     }
 
@@ -315,15 +340,39 @@ final class HostSupervisor {
 
     /** Starts the operations that can run now, and returns the host without them. */
     private Host startOperations(Host host) {
-        Predicate<Run> canRun = run -> host.hasStarted() || isFounding(run);
+        Predicate<Run> canRun =
+                run -> host.accepts(run.command().apply(context.getSystem().ignoreRef()));
         host.waiting().stream()
                 .filter(canRun)
                 .forEach(run -> context.spawnAnonymous(OperationTracker.create(host.actor(), run, true)));
         return host.withWaiting(host.waiting().stream().filter(canRun.negate()));
     }
 
-    private boolean isFounding(Run run) {
-        return run.command().apply(context.getSystem().ignoreRef()) instanceof RingHost.Init;
+    private Run runOf(ExpectsOutcome command) {
+        return new Run(replyTo -> ExpectsOutcome.withReplyTo(command, replyTo), replyingTo(command.replyTo()));
+    }
+
+    private Behavior<Command> onAwaitReady(ActorRef<? super Operation.Outcome> replyTo) {
+        var operation = replyingTo(replyTo);
+        Ring.get(context.getSystem())
+                .ready()
+                .whenComplete((done, thrown) -> operation.end(
+                        thrown == null ? new Operation.Completed(List.of()) : RingException.outcomeOf(thrown)));
+        return Behaviors.same();
+    }
+
+    private RingOperation replyingTo(ActorRef<? super Operation.Outcome> replyTo) {
+        var operation = new RingOperation(context.getExecutionContext());
+        operation.pipeTo(replyTo);
+        operation.endWhen(stopped);
+        return operation;
+    }
+
+    private Behavior<Command> refuse(SecondHost second, Host host) {
+        second.supervisor()
+                .tell(new Refused("this actor system already runs the host "
+                        + host.setup().settings().name() + "; stop that host first, or add nodes to it"));
+        return Behaviors.same();
     }
 
     private Behavior<Command> rejoin(Host host) {
@@ -334,15 +383,14 @@ final class HostSupervisor {
     }
 
     private Behavior<Command> drain(Host host) {
-        host.actor()
-                .tell(new RingHost.Drain(
-                        context.messageAdapter(RingHost.Drained.class, drained -> new Drained(drained.problems()))));
+        host.actor().tell(new RingHost.Drain(context.messageAdapter(Operation.Outcome.class, Drained::new)));
         return draining(host);
     }
 
     private Behavior<Command> onDrained(Drained drained) {
-        drained.problems()
-                .forEach(problem -> context.getLog().warn("a node did not flush before it stopped: {}", problem));
+        if (drained.outcome() instanceof Operation.Failed failed) {
+            context.getLog().warn("a node did not flush before it stopped: {}", failed.reason());
+        }
         return Behaviors.stopped();
     }
 
@@ -365,6 +413,14 @@ final class HostSupervisor {
         } finally {
             shutdownTasks.forEach(Cancellable::cancel);
             var reason = failure;
+            var outcome = reason.map(RingException::outcomeOf).orElse(ExpectsOutcome.HOST_STOPPED);
+            stopped.complete(outcome);
+            early.forEach(command -> {
+                if (command instanceof ExpectsOutcome unanswered) {
+                    unanswered.replyTo().tell(outcome);
+                }
+            });
+            early.clear();
             gateway.tell(new RingGateway.Unregister(context.getSelf(), reason));
             context.getSystem().executionContext().execute(() -> {
                 released.complete(Done.getInstance());

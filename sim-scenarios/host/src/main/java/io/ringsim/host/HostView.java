@@ -1,6 +1,7 @@
 package io.ringsim.host;
 
 import akka.actor.typed.ActorRef;
+import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
 import java.util.List;
@@ -45,6 +46,11 @@ record HostView(
                         || nodes.stream()
                                 .anyMatch(
                                         node -> node.running() && node.problem().isPresent()));
+    }
+
+    /** Returns whether a node is streaming its data, or waiting to. That can take hours. */
+    boolean hasJoiningNode() {
+        return nodes.stream().anyMatch(node -> node.running() && node.mode() == Mode.JOINING);
     }
 
     /** Returns the first problem if all nodes have failed, for example because they cannot open their stores. */

@@ -3,6 +3,7 @@ package io.ringsim.host;
 import io.ringsim.node.Mode;
 import io.ringsim.ring.NodeId;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * A snapshot of one node of a host. Immutable.
@@ -59,6 +60,7 @@ public record HostedNode(
     }
 
     /** {@return the node's name and its problem, or empty if it has no problem} */
+    @API(status = API.Status.INTERNAL)
     public Optional<String> problemDescription() {
         return problem.map(reason -> node + ": " + reason);
     }
@@ -81,6 +83,7 @@ public record HostedNode(
     }
 
     /** {@return why clients cannot reach the node, or empty if they can or if the node is not meant to serve them} */
+    @API(status = API.Status.INTERNAL)
     public Optional<String> cqlProblem() {
         return closed.filter(reason -> running && mode != Mode.DRAINING && !mode.hasLeft());
     }

@@ -14,6 +14,7 @@ import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.NodeRecord.Stage;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -93,6 +94,11 @@ final class HostedNodes {
                 .toList();
     }
 
+    /** Returns the actors of all running nodes. */
+    SortedMap<NodeId, ActorRef<Node.Command>> allActors() {
+        return Collections.unmodifiableSortedMap(actors);
+    }
+
     Optional<ActorRef<Node.Command>> actor(NodeId node) {
         return Optional.ofNullable(actors.get(node));
     }
@@ -113,6 +119,12 @@ final class HostedNodes {
                 && current != null
                 && current.running()
                 && current.isOutsideRing();
+    }
+
+    /** Returns whether a node was added and has not begun to join, so that another request may take the place of its first one. */
+    boolean isUnusedAddition(NodeId node) {
+        var current = known.get(node);
+        return added.contains(node) && canRetryAddition(node) && current != null && current.mode() == Mode.STARTING;
     }
 
     /** Only a node that starts waits for its vote. Otherwise one vacancy would make all hosts without a voter unready. */
@@ -208,7 +220,7 @@ final class HostedNodes {
                     node,
                     Optional.of("its join was cancelled; "
                             + (isEmbedded
-                                    ? "call RingHost.bootstrap"
+                                    ? "request it again"
                                     : "run ringsim admin resume --node " + ShellWord.quoted(node.value()))
                             + ", or restart the host"));
         } else if (isNew && !added.contains(node)) {

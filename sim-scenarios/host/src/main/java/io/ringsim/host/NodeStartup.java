@@ -6,12 +6,14 @@ import io.ringsim.node.Launch.TokenOrigin;
 import io.ringsim.node.NodeSettings;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Join;
+import io.ringsim.operation.JoinRequest;
+import io.ringsim.operation.OperationKind;
 import io.ringsim.operation.Replace;
-import io.ringsim.operation.Request;
 import io.ringsim.operation.TokenChoice;
 import io.ringsim.ring.Improvement;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.Token;
 import io.ringsim.runtime.Randomness;
@@ -22,13 +24,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.StringJoiner;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Creates the settings and the join request for each node of a host. */
 final class NodeStartup {
-    /** The file with one line for each added node: its name, datacenter, rack and tokens, separated by tabs. */
+    /**
+     * The file with one line for each added node: its request, datacenter, rack and tokens, separated by tabs. The request is
+     * {@code NAME} for a bootstrap, {@code NAME join}, or {@code NAME replace DEAD}.
+     */
     private static final String ADDED = "added-nodes";
 
     private static final int TOKENS_FROM = 3;
@@ -38,7 +43,7 @@ final class NodeStartup {
     private final RingView emptyRing;
     private final Randomness random;
 
-    private final SortedMap<NodeId, Bootstrap> added = new TreeMap<>();
+    private final SortedMap<NodeId, JoinRequest> added = new TreeMap<>();
 
     NodeStartup(HostSettings settings, HostDisks disks, ActorSystem<?> system) throws IOException {
         this.disks = disks;
@@ -51,24 +56,17 @@ final class NodeStartup {
                     .read()
                     .stage();
             if (stage == NodeRecord.Stage.IN_PROGRESS || stage == NodeRecord.Stage.COMPLETED) {
-                added.put(node.node(), node);
+                added.put(node.node(), withTokens(node));
             }
         }
     }
 
     /** Returns the nodes that were added to the host while it ran, and that the settings do not list. */
-    static List<Bootstrap> addedNodes(HostSettings settings, HostDisks disks) throws IOException {
+    static List<JoinRequest> addedNodes(HostSettings settings, HostDisks disks) throws IOException {
         try {
             return new LinesFile(disks.ofHost(), ADDED)
                     .read().stream()
-                            .map(line -> List.of(line.split("\t", -1)))
-                            .map(fields -> new Bootstrap(
-                                    new NodeId(fields.get(0)),
-                                    new Location(fields.get(1), fields.get(2)),
-                                    fields.stream()
-                                            .skip(TOKENS_FROM)
-                                            .map(settings.ring().partitioner()::parse)
-                                            .toList()))
+                            .map(line -> parse(line, settings.ring().partitioner()))
                             .filter(node -> !settings.nodes().containsKey(node.node()))
                             .toList();
         } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
@@ -83,26 +81,57 @@ final class NodeStartup {
                 .toList();
     }
 
-    /** Durably registers a node that the settings do not list. Without tokens, the node chooses its own. */
-    void add(NodeId node, Location location, List<Token> tokens) throws IOException {
+    /** Durably registers a node that the settings do not list, or changes the request by which it joins. */
+    void add(JoinRequest request) throws IOException {
         var next = new TreeMap<>(added);
-        next.put(
-                node,
-                new Bootstrap(node, location, tokens.isEmpty() && allocation().isEmpty() ? random(node) : tokens));
+        next.put(request.node(), request);
         new LinesFile(disks.ofHost(), ADDED)
                 .write(next.values().stream().map(NodeStartup::line).toList());
         added.putAll(next);
     }
 
-    private static String line(Bootstrap node) {
-        return Stream.concat(
-                        Stream.of(
-                                node.node(),
-                                node.location().datacenter(),
-                                node.location().rack()),
-                        node.tokens().stream())
-                .map(Object::toString)
-                .collect(Collectors.joining("\t"));
+    /** Returns the request with the tokens or the allocation of the host's settings, unless it determines its tokens. */
+    JoinRequest withTokens(JoinRequest request) {
+        if (request instanceof Replace
+                || !request.tokens().isEmpty()
+                || request.allocation().isPresent()) {
+            return request;
+        }
+        var node = request.node();
+        var configured = settings.nodes().getOrDefault(node, List.of());
+        var allocation = configured.isEmpty() ? allocation() : Optional.<TokenChoice>empty();
+        var tokens = configured.isEmpty() && allocation.isEmpty() ? random(node) : configured;
+        return request instanceof Join
+                ? new Join(node, request.location(), tokens, allocation)
+                : new Bootstrap(node, request.location(), tokens, allocation);
+    }
+
+    private static String line(JoinRequest request) {
+        var head = new StringJoiner(" ").add(request.node().value());
+        if (!(request instanceof Bootstrap)) {
+            head.add(request.name());
+        }
+        request.dead().ifPresent(dead -> head.add(dead.value()));
+        var line = new StringJoiner("\t")
+                .add(head.toString())
+                .add(request.location().datacenter())
+                .add(request.location().rack());
+        request.tokens().forEach(token -> line.add(token.toString()));
+        return line.toString();
+    }
+
+    private static JoinRequest parse(String line, Partitioner partitioner) {
+        var fields = List.of(line.split("\t", -1));
+        var head = List.of(fields.get(0).split(" ", -1));
+        var node = new NodeId(head.get(0));
+        var location = new Location(fields.get(1), fields.get(2));
+        var tokens = fields.stream().skip(TOKENS_FROM).map(partitioner::parse).toList();
+        if (head.size() == 1) {
+            return new Bootstrap(node, location, tokens);
+        }
+        return head.get(1).equals(OperationKind.JOIN.toString())
+                ? new Join(node, location, tokens)
+                : new Replace(node, new NodeId(head.get(2)), location);
     }
 
     Location locationOf(NodeId node) {
@@ -120,13 +149,13 @@ final class NodeStartup {
     }
 
     /** Returns the operation by which a new node joins the ring. */
-    Request joining(NodeId node) {
+    JoinRequest joining(NodeId node) {
         var addedNode = added.get(node);
+        if (addedNode != null) {
+            return addedNode;
+        }
         var allocation = allocationOf(node);
         List<Token> tokens = allocation.isPresent() ? List.of() : tokensOf(node);
-        if (addedNode != null) {
-            return new Bootstrap(node, addedNode.location(), tokens, allocation);
-        }
         var joining = settings.joining();
         var replaced = joining.replaced(node);
         if (replaced.isPresent()) {
@@ -147,28 +176,23 @@ final class NodeStartup {
                 : new Join(node, locationOf(node), tokens, allocation);
     }
 
-    /** Returns the tokens with which a node would join; empty if it obtains them from the ring. */
-    List<Token> joiningTokens(NodeId node) {
-        var request = joining(node);
-        if (request instanceof Bootstrap bootstrap) {
-            return bootstrap.tokens();
-        }
-        return request instanceof Join join ? join.tokens() : List.of();
-    }
-
     TokenOrigin tokenOrigin(NodeId node) {
         if (allocationOf(node).isPresent()) {
             return TokenOrigin.ALLOCATED;
+        } else if (joining(node) instanceof Replace) {
+            return TokenOrigin.REPLACED;
         } else if (added.containsKey(node)) {
             return TokenOrigin.ADDED;
-        } else if (settings.joining().replaced(node).isPresent()) {
-            return TokenOrigin.REPLACED;
         }
         return settings.nodes().getOrDefault(node, List.of()).isEmpty() ? TokenOrigin.RANDOM : TokenOrigin.CONFIGURED;
     }
 
     /** Returns how a node's tokens are allocated; empty if they are given, random, or those of a replaced node. */
     Optional<TokenChoice> allocationOf(NodeId node) {
+        var addedNode = added.get(node);
+        if (addedNode != null) {
+            return addedNode.allocation();
+        }
         return allocation()
                 .filter(any -> givenTokens(node).isEmpty()
                         && settings.joining().replaced(node).isEmpty());

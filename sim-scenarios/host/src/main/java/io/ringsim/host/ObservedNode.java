@@ -5,6 +5,7 @@ import io.ringsim.node.Node;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.Membership;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -52,6 +53,7 @@ public final class ObservedNode {
         var host = new RingHost.State(
                 RingHost.Phase.RUNNING,
                 List.of(node),
+                Collections.emptySortedMap(),
                 List.copyOf(endpoints.values()),
                 streams.netstats(),
                 HostMetrics.of(streams.metrics()));

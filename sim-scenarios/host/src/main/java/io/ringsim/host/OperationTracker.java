@@ -5,10 +5,12 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.node.Node;
+import io.ringsim.operation.Decommission;
+import io.ringsim.operation.JoinRequest;
 import io.ringsim.operation.Operation;
+import io.ringsim.operation.Request;
 import io.ringsim.runtime.Clock;
 import java.time.Duration;
-import java.util.List;
 
 /** Sends one command to a host, and turns the events and the outcome into the progress and result of a {@link RingOperation}. */
 final class OperationTracker {
@@ -35,7 +37,8 @@ final class OperationTracker {
 
     private final ActorContext<Command> context;
     private final ActorRef<RingHost.Command> host;
-    private final HostActor.Run run;
+    private final RingHost.Command command;
+    private final RingOperation operation;
     private final boolean isEmbedded;
     private final Clock clock;
 
@@ -43,7 +46,8 @@ final class OperationTracker {
             ActorContext<Command> context, ActorRef<RingHost.Command> host, HostActor.Run run, boolean isEmbedded) {
         this.context = context;
         this.host = host;
-        this.run = run;
+        this.command = run.command().apply(context.messageAdapter(Operation.Outcome.class, Ended::new));
+        this.operation = run.operation();
         this.isEmbedded = isEmbedded;
         this.clock = Clock.of(context.getSystem());
     }
@@ -63,7 +67,7 @@ final class OperationTracker {
     }
 
     private Behavior<Command> send(OperationProgress progress, int attempt) {
-        host.tell(run.command().apply(context.messageAdapter(Operation.Outcome.class, Ended::new)));
+        host.tell(command);
         return running(progress, attempt);
     }
 
@@ -73,8 +77,7 @@ final class OperationTracker {
                 .onMessage(NodeEvent.class, seen -> running(onEvent(seen.event(), progress), attempt))
                 .onMessage(Ended.class, ended -> onOutcome(ended.outcome(), progress, attempt))
                 .onMessageEquals(Signal.RETRY, () -> send(progress, attempt + 1))
-                .onMessageEquals(
-                        Signal.HOST_STOPPED, () -> end(new Operation.Failed("the host stopped", List.of()), progress))
+                .onMessageEquals(Signal.HOST_STOPPED, () -> end(ExpectsOutcome.HOST_STOPPED, progress))
                 .build();
     }
 
@@ -89,21 +92,32 @@ final class OperationTracker {
 
     private OperationProgress onEvent(Node.Event event, OperationProgress progress) {
         var next = progress;
-        if (event instanceof Node.StreamedForPeer part && run.isOwn().test(part.request())) {
+        if (event instanceof Node.StreamedForPeer part && isOwn(part.request())) {
             next = progress.withEvent(part.event(), clock.now());
-        } else if (event instanceof Node.OperationProgressed moved
-                && run.isOwn().test(moved.request())) {
+        } else if (event instanceof Node.OperationProgressed moved && isOwn(moved.request())) {
             if (moved.event() instanceof Operation.Step step) {
-                run.operation().reportStep(moved);
+                operation.reportStep(moved);
                 next = progress.withStep(step.text(), clock.now());
             } else if (moved.event() instanceof Operation.Streaming streaming) {
                 next = progress.withEvent(streaming.event(), clock.now());
             }
         }
         if (!next.reported().equals(progress.reported())) {
-            run.operation().report(next.reported());
+            operation.report(next.reported());
         }
         return next;
+    }
+
+    /** Returns whether the events of a request are the progress of the command. The host completes a request to join. */
+    private boolean isOwn(Request request) {
+        if (command instanceof RingHost.Operate operate) {
+            return request instanceof JoinRequest && operate.request() instanceof JoinRequest
+                    ? request.node().equals(operate.request().node())
+                    : request.equals(operate.request());
+        } else if (command instanceof RingHost.ResumeJoin resume) {
+            return request.node().equals(resume.node());
+        }
+        return command instanceof RingHost.Leave && request instanceof Decommission;
     }
 
     private Behavior<Command> onOutcome(Operation.Outcome outcome, OperationProgress progress, int attempt) {
@@ -120,9 +134,9 @@ final class OperationTracker {
             if (isEmbedded) {
                 completed.missing().forEach(data -> context.getLog().warn("{}", data));
             }
-            run.operation().report(progress.completed());
+            operation.report(progress.completed());
         }
-        run.operation().end(outcome);
+        operation.end(outcome);
         return Behaviors.stopped();
     }
 }

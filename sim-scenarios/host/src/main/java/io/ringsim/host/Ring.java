@@ -37,9 +37,11 @@ import org.slf4j.LoggerFactory;
  * {@code ringsim.host.role} store data, and all members serve requests.
  *
  * <pre>{@code
- * ring = Ring.get(system);
- * ring.init();
- * orders = ring.table("shop.orders", Codec.utf8(), Codec.serialized(Order.class));
+ * CompletionStage<Done> saveOrder(ActorSystem<?> system) {
+ *     var ring = Ring.get(system);
+ *     ring.init();
+ *     return ring.table("shop.orders", Codec.utf8(), Codec.utf8()).put("alice", "tea");
+ * }
  * }</pre>
  *
  * <p>A node of this member coordinates each request, or else a node of another member. While there is none, requests wait
@@ -80,6 +82,7 @@ public final class Ring implements Extension {
         this.timestamps = new TimestampGenerator(system, "extension");
         var timeout = system.settings().config().getDuration("ringsim.host.request-timeout");
         this.gateway = system.systemActorOf(RingGateway.create(timeout, outlet), "ringsim-gateway", Props.empty());
+        ExpectsOutcome.replyToDeadLetters(system);
         MemberShutdown.addTasks(system, gateway, outlet);
     }
 
@@ -106,7 +109,8 @@ public final class Ring implements Extension {
      * that host. After it has stopped or failed, starts a new one.
      *
      * @param settings the settings, usually from {@link HostSettings#create}
-     * @return the host. If it cannot start, it logs an error, and {@link #ready} and {@link RingHost#whenTerminated} fail
+     * @return the host. If it cannot start, it logs an error, and {@link #ready} and {@link RingHost#whenTerminated} fail.
+     *     If a host from {@link RingHost#create} is running, only the latter fails
      * @throws IllegalStateException if a host is running with other settings
      */
     public synchronized RingHost init(HostSettings settings) {

@@ -1,5 +1,9 @@
 package io.ringsim.host;
 
+import io.ringsim.operation.Operation;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+
 /** The failure of a request, an operation or a host. A {@code CompletionException} may wrap it. It has no stack trace. */
 public final class RingException extends RuntimeException {
     private static final long serialVersionUID = 1;
@@ -32,6 +36,20 @@ public final class RingException extends RuntimeException {
         super(message, null, true, false);
         this.kind = kind;
         this.isIdempotent = isIdempotent;
+    }
+
+    /** Returns the exception for an operation that was refused or has failed. */
+    static RingException of(Operation.Outcome outcome) {
+        return new RingException(outcome instanceof Operation.Refused ? Kind.REFUSED : Kind.FAILED, outcome.reason());
+    }
+
+    /** Returns the outcome of an operation that a failure has ended or prevented. */
+    static Operation.Outcome outcomeOf(Throwable failure) {
+        var cause = failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        var reason = String.valueOf(cause.getMessage());
+        return cause instanceof RingException exception && exception.kind == Kind.REFUSED
+                ? new Operation.Refused(reason)
+                : new Operation.Failed(reason, List.of());
     }
 
     /** {@return the kind of failure} */

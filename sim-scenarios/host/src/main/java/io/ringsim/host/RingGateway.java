@@ -82,6 +82,9 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
     private static final ServiceKey<Command> HOSTS = ServiceKey.create(Command.class, "ringsim-hosts");
 
     private static final Duration TICK = Duration.ofSeconds(1);
+    /** The time for the stop of an ancestor to reach the first host, before a second host counts as a mistake. */
+    private static final int SECOND_HOST_TICKS = 3;
+
     private static final int FIRST_WARNING_TICKS = 9;
     private static final int SAME_WARNING_TICKS = 60;
 
@@ -103,6 +106,7 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
     private boolean isRegistered;
     private boolean hasSeenRing;
     private int ticksWaited;
+    private int ticksWithTwoHosts;
     private String lastWarning = "";
 
     static Behavior<Command> create(Duration timeout, GatewayOutlet published) {
@@ -317,6 +321,11 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
 
     private Behavior<Command> onTick() {
         subscribe();
+        ticksWithTwoHosts = supervisors.size() > 1 ? ticksWithTwoHosts + 1 : 0;
+        if (ticksWithTwoHosts >= SECOND_HOST_TICKS) {
+            var second = new HostSupervisor.SecondHost(supervisors.getLast().supervisor());
+            supervisors.element().supervisor().tell(second);
+        }
         publish();
         var reason = notReadyReason();
         router.onTick(reason);

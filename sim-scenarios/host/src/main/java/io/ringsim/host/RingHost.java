@@ -8,8 +8,9 @@ import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Bootstrap;
-import io.ringsim.operation.Decommission;
+import io.ringsim.operation.Join;
 import io.ringsim.operation.Operation;
+import io.ringsim.operation.Replace;
 import io.ringsim.operation.Request;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.Location;
@@ -22,30 +23,47 @@ import io.ringsim.spi.Snapshots;
 import io.ringsim.streaming.SessionMessage;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.apiguardian.api.API;
 
 /**
  * The part of a ring that runs in one actor system: its nodes and their data directory. {@link Ring#init} starts it.
  * Thread-safe, and no method blocks.
  *
+ * <pre>{@code
+ * void grow(RingHost host, ActorRef<Operation.Outcome> replyTo) {
+ *     var request = Bootstrap.of("shop-4", new Location("dc1", "r1"), 16);
+ *     host.ref().tell(new RingHost.Operate(request, replyTo));
+ * }
+ *
+ * CompletionStage<Operation.Outcome> shrink(RingHost host) {
+ *     return host.operate(Decommission.of("shop-1")).outcome();
+ * }
+ * }</pre>
+ *
  * <p>In an Akka cluster, the nodes of all hosts form one ring. A host waits until the application has joined its
  * cluster and the ring is founded (see {@link HostSettings.Joining}). With {@code akka.actor.provider = local}, the
  * nodes of this host are the whole ring. A host never joins, leaves or terminates the actor system.
  *
- * <p>Operations that are requested while the host starts run when it has started. The nested records are the
- * messages beneath these methods: see {@link #ref}. They are immutable, and those that change nodes are rejected unless
- * the host's phase is {@link Phase#RUNNING}.
+ * <p>The nested records are the messages of the host's {@linkplain #ref actor}, and the methods send them. They are immutable, and
+ * are not serializable: send them within the actor system. {@link Operate} runs every operation.
+ *
+ * <p>A command whose reply is an {@link Operation.Outcome} waits for the host to start, and receives exactly one reply. That is
+ * {@code Failed} if the host stops first, or has stopped. Commands run concurrently, so wait for one outcome before you send a
+ * command that depends on it. A refusal is final after three seconds, in which the node learns the result of an earlier operation.
  */
 public final class RingHost {
     /** The messages that a host accepts. */
     public sealed interface Command
             permits GetState,
+                    AwaitReady,
                     FindNode,
                     AwaitNode,
                     BootstrapNode,
@@ -70,11 +88,26 @@ public final class RingHost {
     public record GetState(ActorRef<? super State> replyTo) implements Command {}
 
     /**
-     * Requests the actor and the CQL address of a node of this host.
+     * Waits until the host is ready, as {@link Ring#ready} does. There is no timeout.
+     *
+     * @param replyTo receives {@code Completed}; or {@code Failed} with the reason, if the host cannot start or stops
+     */
+    public record AwaitReady(ActorRef<? super Operation.Outcome> replyTo) implements Command, ExpectsOutcome {}
+
+    /**
+     * Requests the actor and the CQL address of a node of this host. Does not wait for the host to start: see {@link AwaitReady}.
      *
      * @param replyTo receives the reply, which is empty if the node is unknown or not running
      */
-    public record FindNode(NodeId node, ActorRef<? super Found> replyTo) implements Command {}
+    public record FindNode(NodeId node, ActorRef<? super Found> replyTo) implements Command {
+        @API(status = API.Status.INTERNAL)
+        public FindNode {}
+
+        /** Creates the command for the node with this name. */
+        public FindNode(String node, ActorRef<? super Found> replyTo) {
+            this(new NodeId(node), replyTo);
+        }
+    }
 
     /**
      * Waits until a node is a member of the ring and, if the host has CQL ports, its CQL server is listening. There is
@@ -84,24 +117,16 @@ public final class RingHost {
      * @param replyTo receives {@code Completed}; or {@code Failed} with the reason, if the node is not running, has
      *     left the ring, cannot join, or cannot listen
      */
+    @API(status = API.Status.INTERNAL)
     public record AwaitNode(NodeId node, ActorRef<? super Operation.Outcome> replyTo) implements Command {}
 
-    /**
-     * Starts another node and bootstraps it. After a failure the node keeps running, and the same command
-     * bootstraps it again. The data directory records the node, so it starts with the host from now on.
-     *
-     * @param node a name that is new to the ring and ends in a number, such as {@code host1-4}. The number selects the
-     *     CQL port
-     * @param location the node's datacenter and rack
-     * @param tokens the node's tokens; if empty, it chooses {@link HostSettings.Joining#tokens()} tokens
-     * @param replyTo receives the outcome of the bootstrap
-     */
+    /** A short form of {@link Operate} with a {@link Bootstrap}. */
+    @API(status = API.Status.INTERNAL)
     public record BootstrapNode(
             NodeId node, Location location, List<Token> tokens, ActorRef<? super Operation.Outcome> replyTo)
-            implements Command {
-        /** Copies the tokens into an unmodifiable list. */
-        public BootstrapNode {
-            tokens = List.copyOf(tokens);
+            implements Command, ExpectsOutcome {
+        Operate operate() {
+            return new Operate(new Bootstrap(node, location, tokens), replyTo);
         }
     }
 
@@ -112,7 +137,16 @@ public final class RingHost {
      * @param replyTo receives the outcome when the node has stopped. It is {@code Failed} if the flush failed or took
      *     more than a minute; the node stops in either case
      */
-    public record StopNode(NodeId node, ActorRef<? super Operation.Outcome> replyTo) implements Command {}
+    public record StopNode(NodeId node, ActorRef<? super Operation.Outcome> replyTo)
+            implements Command, ExpectsOutcome {
+        @API(status = API.Status.INTERNAL)
+        public StopNode {}
+
+        /** Creates the command for the node with this name. */
+        public StopNode(String node, ActorRef<? super Operation.Outcome> replyTo) {
+            this(new NodeId(node), replyTo);
+        }
+    }
 
     /**
      * Stops a running node without a flush, as a power loss does. Writes that were not fsynced are lost if the node's
@@ -121,25 +155,53 @@ public final class RingHost {
      * @param node a running node of this host
      * @param replyTo receives the outcome when the node has stopped
      */
-    public record CrashNode(NodeId node, ActorRef<? super Operation.Outcome> replyTo) implements Command {}
+    public record CrashNode(NodeId node, ActorRef<? super Operation.Outcome> replyTo)
+            implements Command, ExpectsOutcome {
+        @API(status = API.Status.INTERNAL)
+        public CrashNode {}
+
+        /** Creates the command for the node with this name. */
+        public CrashNode(String node, ActorRef<? super Operation.Outcome> replyTo) {
+            this(new NodeId(node), replyTo);
+        }
+    }
 
     /**
      * Starts a node that was stopped, crashed or failed, with its data and on its previous port.
      *
      * @param node a node of this host
-     * @param replyTo receives the same reply as for {@link AwaitNode}, or {@code Refused} if the node is running
+     * @param replyTo receives {@code Completed} when the node is a member and its CQL server, if any, is listening; {@code Failed} if
+     *     it has left the ring, cannot join or cannot listen; or {@code Refused} if it is running
      */
-    public record StartNode(NodeId node, ActorRef<? super Operation.Outcome> replyTo) implements Command {}
+    public record StartNode(NodeId node, ActorRef<? super Operation.Outcome> replyTo)
+            implements Command, ExpectsOutcome {
+        @API(status = API.Status.INTERNAL)
+        public StartNode {}
+
+        /** Creates the command for the node with this name. */
+        public StartNode(String node, ActorRef<? super Operation.Outcome> replyTo) {
+            this(new NodeId(node), replyTo);
+        }
+    }
 
     /**
      * Cancels the bootstrap or replacement of a node, whether it is running, waiting for its turn, or being retried. The
      * other nodes forget the node's pending ranges, and the node deletes the data that it has received. It stays
-     * outside the ring until {@link ResumeJoin}, or until it or its host restarts.
+     * outside the ring until its join is requested again, or until it or its host restarts.
      *
      * @param node a running node of this host
      * @param replyTo receives {@code Completed}, or {@code Refused} if the node is not joining
      */
-    public record CancelJoin(NodeId node, ActorRef<? super Operation.Outcome> replyTo) implements Command {}
+    public record CancelJoin(NodeId node, ActorRef<? super Operation.Outcome> replyTo)
+            implements Command, ExpectsOutcome {
+        @API(status = API.Status.INTERNAL)
+        public CancelJoin {}
+
+        /** Creates the command for the node with this name. */
+        public CancelJoin(String node, ActorRef<? super Operation.Outcome> replyTo) {
+            this(new NodeId(node), replyTo);
+        }
+    }
 
     /**
      * Starts the join of a node again after {@link CancelJoin}. The node streams all of its ranges. If the attempt fails,
@@ -149,15 +211,21 @@ public final class RingHost {
      * @param replyTo receives the same reply as for {@link AwaitNode}, or {@code Refused} if the node's join is not
      *     cancelled
      */
+    @API(status = API.Status.INTERNAL)
     public record ResumeJoin(NodeId node, ActorRef<? super Operation.Outcome> replyTo) implements Command {}
 
     /**
      * Runs an operation on the node that the request names. An operation on a dead node, such as a removal, runs on the
-     * first other member of this host.
+     * first other member of this host. There is no timeout.
      *
-     * @param replyTo receives exactly one outcome, when the operation ends or its node stops
+     * <p>A {@link Bootstrap}, {@link Join} or {@link Replace} creates its node if the host does not have it. The name must be new to
+     * the ring and end in a number, such as {@code shop-4}, which selects the CQL port. The node starts with the host from then on.
+     * After a refusal or a failure, it keeps running outside the ring: repeat the request, or send {@link CancelJoin}.
+     *
+     * @param replyTo receives exactly one outcome: when the operation ends, or when its node or the host stops
      */
-    public record Operate(Request request, ActorRef<? super Operation.Outcome> replyTo) implements Command {}
+    public record Operate(Request request, ActorRef<? super Operation.Outcome> replyTo)
+            implements Command, ExpectsOutcome {}
 
     /**
      * Completes the removals that this host's nodes coordinate, without waiting for their streams ({@code nodetool
@@ -165,7 +233,7 @@ public final class RingHost {
      *
      * @param replyTo receives {@code Completed}, or {@code Refused} if no removal is in progress
      */
-    public record ForceRemoval(ActorRef<? super Operation.Outcome> replyTo) implements Command {}
+    public record ForceRemoval(ActorRef<? super Operation.Outcome> replyTo) implements Command, ExpectsOutcome {}
 
     /**
      * Decommissions all nodes of the host, one at a time. Rejected unless all of them can leave. The host actor keeps
@@ -174,6 +242,7 @@ public final class RingHost {
      * @param force whether to continue if fewer nodes than a keyspace's replication factor would remain
      * @param replyTo receives the outcome after the last node has left, or at the first failure
      */
+    @API(status = API.Status.INTERNAL)
     public record Leave(boolean force, ActorRef<? super Operation.Outcome> replyTo) implements Command {}
 
     /**
@@ -182,7 +251,7 @@ public final class RingHost {
      * @param replyTo receives {@code Completed} once the ring is founded; {@code Refused} if this host knows of an
      *     existing ring; or {@code Failed} if a founder did not respond
      */
-    public record Init(ActorRef<? super Operation.Outcome> replyTo) implements Command {}
+    public record Init(ActorRef<? super Operation.Outcome> replyTo) implements Command, ExpectsOutcome {}
 
     /**
      * Flushes or compacts the store of a node.
@@ -226,22 +295,10 @@ public final class RingHost {
      * Flushes and stops all nodes, so that no commit log needs to be replayed at the next start. The host actor keeps
      * running.
      *
-     * @param replyTo receives the reply when all nodes have stopped
+     * @param replyTo receives the outcome when all nodes have stopped. It is {@code Failed} if a node could not flush, whose writes
+     *     then remain in its commit log
      */
-    public record Drain(ActorRef<? super Drained> replyTo) implements Command {}
-
-    /**
-     * The reply to {@link Drain}.
-     *
-     * @param problems one message for each node that could not flush, whose writes remain in its commit log; empty on
-     *     success
-     */
-    public record Drained(List<String> problems) {
-        /** Copies the problems into an unmodifiable list. */
-        public Drained {
-            problems = List.copyOf(problems);
-        }
-    }
+    public record Drain(ActorRef<? super Operation.Outcome> replyTo) implements Command, ExpectsOutcome {}
 
     /**
      * The reply to {@link FindNode}.
@@ -267,6 +324,8 @@ public final class RingHost {
      * A snapshot of the host: the reply to {@link GetState}.
      *
      * @param nodes the host's nodes, in name order
+     * @param actors the actor of each running node. It terminates when the node stops or crashes, so it can be watched. A node that
+     *     starts again has a new actor
      * @param endpoints the state of all nodes of the ring, as far as this host knows it
      * @param netstats the running streams of its nodes, as lines in the format of {@code nodetool netstats}
      * @param metrics internal metrics, which are not API
@@ -274,12 +333,14 @@ public final class RingHost {
     public record State(
             Phase phase,
             List<HostedNode> nodes,
+            SortedMap<NodeId, ActorRef<Node.Command>> actors,
             @API(status = API.Status.INTERNAL) List<Endpoint> endpoints,
             List<String> netstats,
             @API(status = API.Status.INTERNAL) HostMetrics metrics) {
-        /** Copies the lists into unmodifiable ones. */
+        /** Copies the collections into unmodifiable ones. */
         public State {
             nodes = List.copyOf(nodes);
+            actors = Collections.unmodifiableSortedMap(new TreeMap<>(actors));
             endpoints = List.copyOf(endpoints);
             netstats = List.copyOf(netstats);
         }
@@ -295,7 +356,7 @@ public final class RingHost {
     private final HostSettings settings;
     private final Optional<ActorRef<Command>> actor;
     private final CompletableFuture<Done> terminated;
-    private final CompletableFuture<Throwable> stopReason;
+    private final CompletableFuture<Operation.Outcome> stopped;
     private final RingException notRunning;
     private final Runnable stop;
     private volatile boolean isStopping;
@@ -311,7 +372,8 @@ public final class RingHost {
         this.settings = settings;
         this.actor = actor;
         this.terminated = terminated;
-        this.stopReason = terminated.handle((done, failure) -> failure == null ? notRunning : failure);
+        this.stopped =
+                terminated.handle((done, failure) -> RingException.outcomeOf(failure == null ? notRunning : failure));
         this.notRunning = notRunning;
         this.stop = stop;
     }
@@ -358,7 +420,7 @@ public final class RingHost {
 
     /**
      * Returns a host as a behavior, to run it under your own supervision instead of calling {@link Ring#init}. The methods
-     * of {@link Ring} use this host too. An actor system runs one host at a time; a second one waits for the first to stop.
+     * of {@link Ring} use this host too. An actor system runs one host at a time: a second one starts only if the first is stopping.
      *
      * <p>The actor fails with a {@link RingException} for the reasons that {@link #whenTerminated} lists, or if this member
      * lacks the role. It opens files, so spawn it on a dispatcher such as {@code ringsim.blocking-io-dispatcher}.
@@ -427,7 +489,7 @@ public final class RingHost {
 
     /** Flushes and stops all nodes, as {@link Drain} does. */
     @API(status = API.Status.INTERNAL)
-    public CompletableFuture<Drained> drain() {
+    public CompletableFuture<Operation.Outcome> drain() {
         return ask(Drain::new, NO_TIMEOUT);
     }
 
@@ -447,18 +509,15 @@ public final class RingHost {
     }
 
     /**
-     * Starts another node in the host's datacenter and rack, and bootstraps it. The node starts with the
-     * host from now on. If the bootstrap is refused or fails, call this method again, or {@link RingNode#cancelJoin}.
+     * Creates a node in the host's datacenter and rack, and bootstraps it with the host's settings for tokens. A short form of
+     * {@link #operate}.
      *
      * @param name a name that is new to the ring and ends in a number, such as {@code shop-4}
      * @return the bootstrap
      * @throws IllegalArgumentException if the name is empty or contains white space
      */
     public RingOperation bootstrap(String name) {
-        var node = new NodeId(name);
-        return run(
-                request -> request instanceof Bootstrap && request.node().equals(node),
-                replyTo -> new BootstrapNode(node, settings.location(), List.of(), replyTo));
+        return operate(Bootstrap.of(name, settings.location(), List.of()));
     }
 
     /**
@@ -471,12 +530,12 @@ public final class RingHost {
     }
 
     /**
-     * Runs any operation, such as a {@code Rebuild} or a {@code Repair} with options.
+     * Runs any operation, by sending {@link Operate}.
      *
-     * @param request the operation, which names a node of this host or a dead node
+     * @param request the operation, which names a node of this host, a new node or a dead node
      */
     public RingOperation operate(Request request) {
-        return run(request::equals, replyTo -> new Operate(request, replyTo));
+        return run(replyTo -> new Operate(request, replyTo));
     }
 
     /**
@@ -485,7 +544,7 @@ public final class RingHost {
      * @return the operation, which is refused if fewer nodes than a keyspace's replication factor would remain
      */
     public RingOperation leave() {
-        return run(Decommission.class::isInstance, replyTo -> new Leave(false, replyTo));
+        return run(replyTo -> new Leave(false, replyTo));
     }
 
     /**
@@ -494,20 +553,17 @@ public final class RingHost {
      * @return the operation, which is refused if the host knows of an existing ring
      */
     public RingOperation foundRing() {
-        return run(request -> false, Init::new);
+        return run(Init::new);
     }
 
-    /**
-     * Runs a command that replies with an outcome.
-     *
-     * @param isOwn selects the requests whose events are the operation's progress
-     */
+    /** Sends a command that replies with an outcome. */
     @API(status = API.Status.INTERNAL)
-    public RingOperation run(Predicate<Request> isOwn, Function<ActorRef<Operation.Outcome>, Command> command) {
+    public RingOperation run(Function<ActorRef<Operation.Outcome>, Command> command) {
         var operation = new RingOperation(system.executionContext());
+        operation.endWhen(stopped);
         actor.ifPresentOrElse(
-                host -> host.tell(new HostActor.Run(isOwn, command, operation)), () -> operation.fail(notRunning));
-        operation.failWhen(stopReason);
+                host -> host.tell(new HostActor.Run(command, operation)),
+                () -> operation.end(RingException.outcomeOf(notRunning)));
         return operation;
     }
 
@@ -525,8 +581,8 @@ public final class RingHost {
 
     /**
      * {@return a stage that completes when the host has stopped} It fails with a {@link RingException} if the host stopped
-     * by itself: its directory is locked, unusable or belongs to another ring, all of its nodes have failed, or it cannot
-     * bind its stream port.
+     * by itself: its directory is locked, unusable or belongs to another ring, all of its nodes have failed, it cannot
+     * bind its stream port, or the actor system already runs a host.
      */
     public CompletionStage<Done> whenTerminated() {
         return terminated.copy();

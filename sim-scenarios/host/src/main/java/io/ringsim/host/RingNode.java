@@ -20,7 +20,8 @@ import java.util.concurrent.CompletableFuture;
 import org.apiguardian.api.API;
 
 /**
- * The operations of one node, from {@link RingHost#node}. They are refused if the host has no such node. Thread-safe, and
+ * The common operations of one node, from {@link RingHost#node}, as short forms of {@link RingHost#operate} and of the host's
+ * messages. They are refused if the host has no such node. Thread-safe, and
  * no method blocks.
  */
 public final class RingNode {
@@ -57,7 +58,7 @@ public final class RingNode {
 
     /** Cancels the manual or scheduled repair that the node coordinates, including its streams. Refused if there is none. */
     public RingOperation cancelRepair() {
-        return host.run(request -> false, replyTo -> new HostActor.CancelRepair(node, replyTo));
+        return host.run(replyTo -> new HostActor.CancelRepair(node, replyTo));
     }
 
     /** Deletes the data of the ranges that the node no longer replicates ({@code nodetool cleanup}). */
@@ -115,13 +116,13 @@ public final class RingNode {
      * Cancels the node's running or failed bootstrap, which would block other joins, and deletes the data that it has received.
      */
     public RingOperation cancelJoin() {
-        return host.run(request -> false, replyTo -> new RingHost.CancelJoin(node, replyTo));
+        return host.run(replyTo -> new RingHost.CancelJoin(node, replyTo));
     }
 
     /** Starts the node's join again after {@link #cancelJoin}. */
     @API(status = API.Status.INTERNAL)
     public RingOperation resumeJoin() {
-        return host.run(request -> request.node().equals(node), replyTo -> new RingHost.ResumeJoin(node, replyTo));
+        return host.run(replyTo -> new RingHost.ResumeJoin(node, replyTo));
     }
 
     /**
@@ -129,17 +130,17 @@ public final class RingNode {
      * streams the affected tables again, so rows that were deleted meanwhile can return. Refused if no table is affected.
      */
     public RingOperation accept() {
-        return host.run(request -> false, replyTo -> new HostActor.Accept(node, replyTo));
+        return host.run(replyTo -> new HostActor.Accept(node, replyTo));
     }
 
     /** Flushes and stops the node, which remains a member of the ring. */
     public RingOperation stop() {
-        return host.run(request -> false, replyTo -> new RingHost.StopNode(node, replyTo));
+        return host.run(replyTo -> new RingHost.StopNode(node, replyTo));
     }
 
     /** Starts a node that was stopped or has failed, with its data. */
     public RingOperation start() {
-        return host.run(request -> false, replyTo -> new RingHost.StartNode(node, replyTo));
+        return host.run(replyTo -> new RingHost.StartNode(node, replyTo));
     }
 
     /** Flushes or compacts the node's store. There is no timeout. */

@@ -1,6 +1,7 @@
 package io.ringsim.host;
 
 import akka.NotUsed;
+import akka.actor.typed.ActorRef;
 import akka.japi.Pair;
 import akka.stream.javadsl.Source;
 import io.ringsim.node.Node;
@@ -36,8 +37,10 @@ public final class RingOperation {
     private record Position(CompletableFuture<Optional<Pair<Position, Progress>>> next) {}
 
     private final Executor callbacks;
-    private final CompletableFuture<Operation.Completed> result = new CompletableFuture<>();
     private final CompletableFuture<Operation.Outcome> outcome = new CompletableFuture<>();
+    /** Completes after {@link #outcome}, on the executor, so that no callback of the application runs inside an actor. */
+    private final CompletableFuture<Operation.Outcome> published = new CompletableFuture<>();
+
     private final List<Node.Event> steps = new ArrayList<>();
     private final List<Consumer<Node.Event>> stepListeners = new ArrayList<>();
     private final Position first = new Position(new CompletableFuture<>());
@@ -56,26 +59,29 @@ public final class RingOperation {
     }
 
     /**
-     * {@return the outcome} If the operation is refused or fails, or its host stops, the stage fails with a
-     * {@link RingException} that has the reason. A refusal is final after three seconds, in which the node
-     * learns the result of an earlier operation. There is no timeout.
+     * {@return the outcome, as {@link RingHost.Operate} replies it} The stage never fails, and completes on the default dispatcher.
+     * There is no timeout.
+     */
+    public CompletionStage<Operation.Outcome> outcome() {
+        return published.copy();
+    }
+
+    /**
+     * {@return the {@link #outcome}, if the operation completes} Otherwise the stage fails with a {@link RingException} that has
+     * the outcome's reason, and the kind {@code REFUSED} or {@code FAILED}.
      */
     public CompletionStage<Operation.Completed> result() {
-        return result.copy();
+        return published.thenCompose(ended -> ended instanceof Operation.Completed completed
+                ? CompletableFuture.completedFuture(completed)
+                : CompletableFuture.failedFuture(RingException.of(ended)));
     }
 
-    /** {@return the outcome, also of an operation that is refused or fails} The future never fails. Its callbacks must not block. */
-    @API(status = API.Status.INTERNAL)
-    public CompletableFuture<Operation.Outcome> outcome() {
-        return outcome.copy();
-    }
-
-    /** Passes the events of all earlier and later steps to a listener, which must not block, and returns the {@link #outcome}. */
+    /** Passes the events of all earlier and later steps to a listener, which must not block, and returns the outcome. */
     @API(status = API.Status.INTERNAL)
     public synchronized CompletableFuture<Operation.Outcome> follow(Consumer<Node.Event> listener) {
         steps.forEach(listener);
         stepListeners.add(listener);
-        return outcome();
+        return outcome.copy();
     }
 
     synchronized void reportStep(Node.Event step) {
@@ -90,29 +96,26 @@ public final class RingOperation {
         }
     }
 
+    /** Ends the operation, unless it has ended already. */
     synchronized void end(Operation.Outcome ended) {
-        outcome.complete(ended);
-        if (!(ended instanceof Operation.Completed completed)) {
-            var kind = ended instanceof Operation.Refused ? RingException.Kind.REFUSED : RingException.Kind.FAILED;
-            fail(new RingException(kind, ended.reason()));
-        } else if (last.next().complete(Optional.empty())) {
-            callbacks.execute(() -> result.complete(completed));
+        if (!outcome.complete(ended)) {
+            return;
         }
+        if (ended instanceof Operation.Completed) {
+            last.next().complete(Optional.empty());
+        } else {
+            last.next().completeExceptionally(RingException.of(ended));
+        }
+        callbacks.execute(() -> published.complete(ended));
     }
 
-    /** Fails the operation if its host stops first. A host that keeps running does not retain an operation that has ended. */
-    void failWhen(CompletableFuture<Throwable> hostStopped) {
-        var unused = CompletableFuture.anyOf(outcome, hostStopped).thenAccept(earlier -> {
-            if (earlier instanceof Throwable reason) {
-                fail(reason);
-            }
-        });
+    /** Ends the operation if its host stops first. A host that keeps running does not retain an operation that has ended. */
+    void endWhen(CompletableFuture<Operation.Outcome> hostStopped) {
+        var unused = CompletableFuture.anyOf(outcome, hostStopped).thenAccept(first -> end((Operation.Outcome) first));
     }
 
-    synchronized void fail(Throwable reason) {
-        outcome.complete(new Operation.Failed(String.valueOf(reason.getMessage()), List.of()));
-        if (last.next().completeExceptionally(reason)) {
-            callbacks.execute(() -> result.completeExceptionally(reason));
-        }
+    /** Sends the outcome to an actor, exactly once. */
+    void pipeTo(ActorRef<? super Operation.Outcome> replyTo) {
+        var unused = outcome.thenAccept(replyTo::tell);
     }
 }

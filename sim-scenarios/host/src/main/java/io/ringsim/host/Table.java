@@ -23,6 +23,13 @@ import java.util.function.Supplier;
  * A replicated table of keys and values, from {@link Ring#table}. Immutable and thread-safe, and no method blocks. Stages and sources
  * fail with a {@link RingException}, or with the exception of a codec.
  *
+ * <pre>{@code
+ * CompletionStage<Optional<String>> writeAndRead(Ring ring) {
+ *     Table<String, String> orders = ring.table("shop.orders", Codec.utf8(), Codec.utf8());
+ *     return orders.put("alice", "tea").thenCompose(done -> orders.get("alice"));
+ * }
+ * }</pre>
+ *
  * <p>A write supersedes the earlier writes of its key, whatever the clocks of their members say. To that end it first reads
  * the key's timestamp at its own consistency level. The levels of the two writes must overlap, as QUORUM does with itself. The
  * unconditional writes of one member take effect in the order of the calls. A write that failed with {@code TIMEOUT} may still be applied, and may then

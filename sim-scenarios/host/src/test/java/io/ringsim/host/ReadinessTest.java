@@ -90,7 +90,8 @@ class ReadinessTest {
         var nodes = new HostedNodes(List.of(node), false);
         nodes.onEvent(new Node.Diverged(node, "it has another history"));
         var drained = List.of(nodes.all().get(0).running(true).with(Mode.DRAINED));
-        var host = new RingHost.State(RingHost.Phase.RUNNING, drained, List.of(), List.of(), host().metrics());
+        var host = new RingHost.State(
+                RingHost.Phase.RUNNING, drained, new TreeMap<>(), List.of(), List.of(), host().metrics());
 
         assertThat(Readiness.notReadyReason(new LiveRing(Partitioner.MURMUR3, host, Optional.empty())))
                 .contains("n1 is DRAINED: it has another history");
@@ -104,7 +105,12 @@ class ReadinessTest {
                     .with(mode));
         }
         return new RingHost.State(
-                RingHost.Phase.RUNNING, nodes, List.of(), List.of(), HostMetrics.of(new HostStreams().metrics()));
+                RingHost.Phase.RUNNING,
+                nodes,
+                new TreeMap<>(),
+                List.of(),
+                List.of(),
+                HostMetrics.of(new HostStreams().metrics()));
     }
 
     /** Returns the view of n1, which has received no state from a peer since it started. */

@@ -21,6 +21,7 @@ import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.node.ClientCommand;
 import io.ringsim.node.Node;
+import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Decommission;
 import io.ringsim.operation.Operation;
 import io.ringsim.ring.Endpoint;
@@ -230,8 +231,7 @@ class RingHostTest {
     void commandsThatDoNotFitANodeAreRefusedWithTheReason() {
         assertThat(restart(FIRST)).isEqualTo(new Operation.Refused("h-1 is running; stop or crash it first"));
         assertThat(restart(SECOND)).isEqualTo(new Operation.Refused("this host has no node h-2; it has [h-1]"));
-        assertThat(simulation.await(add(FIRST), TIMEOUT))
-                .isEqualTo(new Operation.Refused("the ring already has a node h-1"));
+        assertThat(simulation.await(add(FIRST), TIMEOUT).reason()).contains("already a member");
         assertThat(simulation.await(add(new NodeId("../1")), TIMEOUT).reason()).contains("must consist of letters");
 
         crash(FIRST);
@@ -240,8 +240,7 @@ class RingHostTest {
 
     @Test
     void aDrainedHostStartsNoNode() {
-        CompletionStage<RingHost.Drained> drained = ask(host, RingHost.Drain::new);
-        assertThat(simulation.await(drained, TIMEOUT).problems()).isEmpty();
+        assertThat(run(RingHost.Drain::new)).isEqualTo(COMPLETED);
 
         assertThat(restart(FIRST)).isEqualTo(new Operation.Refused("this host is DRAINED"));
         assertThat(simulation.await(add(SECOND), TIMEOUT)).isEqualTo(new Operation.Refused("this host is DRAINED"));
@@ -256,7 +255,7 @@ class RingHostTest {
     }
 
     private CompletionStage<Operation.Outcome> add(NodeId node) {
-        return ask(host, replyTo -> new RingHost.BootstrapNode(node, WEST, List.of(), replyTo));
+        return ask(host, replyTo -> new RingHost.Operate(new Bootstrap(node, WEST, List.of()), replyTo));
     }
 
     private Operation.Outcome crash(NodeId node) {

@@ -37,8 +37,9 @@ class RingRestartTest {
         try {
             var system = kit.system();
             Cluster.get(system).manager().tell(Join.create(system.address()));
-            var settings =
-                    HostSettings.create(system).withDirectory(directory).with(DataChannelSettings.at("127.0.0.1"));
+            var settings = HostSettings.create(system)
+                    .withDirectory(directory)
+                    .withChannels(DataChannelSettings.at("127.0.0.1"));
             var orders = Members.orders(system);
             for (int round = 0; round < 10; round++) {
                 var host = Ring.get(system).init(settings);
@@ -58,7 +59,10 @@ class RingRestartTest {
                                 .map(actor -> actor.group(1)))
                         .as("the actors of the extension")
                         .containsExactlyInAnyOrder(
-                                "ringsim-gateway", "ringsim-messaging-gateway.1", "ringsim-ring-states");
+                                "ringsim-gateway",
+                                "ringsim-dead-letters",
+                                "ringsim-messaging-gateway.1",
+                                "ringsim-ring-states");
                 return assertThat(Thread.getAllStackTraces().keySet())
                         .filteredOn(thread -> !others.contains(thread))
                         .extracting(Thread::getName)

@@ -13,6 +13,7 @@ import io.ringsim.host.local.EmbeddedRing;
 import io.ringsim.host.local.RingLayout;
 import io.ringsim.input.BadInputException;
 import io.ringsim.input.Source;
+import io.ringsim.operation.Operation;
 import io.ringsim.report.Json;
 import io.ringsim.runtime.ShellWord;
 import io.ringsim.server.LoopbackAdmin;
@@ -171,9 +172,11 @@ public final class UpCommand implements Callable<Integer> {
                 shell.printErr("ringsim up: the ring has terminated unexpectedly; the cause is in the log above");
                 return ExitCode.BUG;
             }
-            var problems = directory == null ? List.<String>of() : ring.drain();
-            problems.forEach(problem -> shell.printErr("ringsim up: " + problem));
-            return problems.isEmpty() ? ExitCode.OK : ExitCode.ENVIRONMENT;
+            if (directory != null && ring.drain() instanceof Operation.Failed failed) {
+                shell.printErr("ringsim up: " + failed.reason());
+                return ExitCode.ENVIRONMENT;
+            }
+            return ExitCode.OK;
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return ExitCode.INTERRUPTED;

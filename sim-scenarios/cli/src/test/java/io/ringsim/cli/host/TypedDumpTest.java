@@ -51,7 +51,7 @@ class TypedDumpTest {
                     INSERT INTO notes (k, c, v) VALUES (blobAsText(0x610a62), blobAsText(0x0d1b), blobAsText(0x780a5c6e));
                     """, "cql", "127.0.0.1:" + ring.contactPoints().get(0).getPort());
             assertThat(ran.err()).isEmpty();
-            assertThat(ring.drain()).isEmpty();
+            assertThat(ring.drain().reason()).isEmpty();
         }
     }
 

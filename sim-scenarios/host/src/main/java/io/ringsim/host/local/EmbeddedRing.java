@@ -339,12 +339,14 @@ public final class EmbeddedRing implements AutoCloseable {
                 .toCompletableFuture();
     }
 
-    private static <R> R join(CompletableFuture<R> result) {
-        return result.orTimeout(OPERATION_TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
+    private static <R> R join(CompletionStage<R> result) {
+        return result.toCompletableFuture()
+                .orTimeout(OPERATION_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                .join();
     }
 
     private Operation.Outcome run(Function<ActorRef<Operation.Outcome>, RingHost.Command> command) {
-        return join(host.run(request -> false, command).outcome());
+        return join(host.run(command).outcome());
     }
 
     private CompletableFuture<Operation.Outcome> awaitStart(NodeId node) {
@@ -894,10 +896,10 @@ public final class EmbeddedRing implements AutoCloseable {
     /**
      * Flushes and stops all nodes, and blocks until they have stopped. Only {@link #close} may follow.
      *
-     * @return one message for each node that could not flush, whose writes remain in its commit log
+     * @return {@code Failed} if a node could not flush, whose writes then remain in its commit log
      */
-    public List<String> drain() {
-        return join(host.drain()).problems();
+    public Operation.Outcome drain() {
+        return join(host.drain());
     }
 
     /** Stops all nodes and the actor system, and blocks until they have stopped. */

@@ -1,0 +1,54 @@
+package io.ringsim.host;
+
+import akka.actor.DeadLetter;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.Props;
+import akka.actor.typed.javadsl.Adapter;
+import akka.actor.typed.javadsl.Behaviors;
+import io.ringsim.operation.Operation;
+import java.util.List;
+
+/** A command of a host that receives exactly one outcome, even if the host stops before it has processed the command. */
+interface ExpectsOutcome {
+    Operation.Outcome HOST_STOPPED = new Operation.Failed("the host has stopped", List.of());
+
+    ActorRef<? super Operation.Outcome> replyTo();
+
+    /** Returns the command for the {@link HostActor}, with another reply address. */
+    static RingHost.Command withReplyTo(ExpectsOutcome command, ActorRef<Operation.Outcome> replyTo) {
+        if (command instanceof RingHost.Operate operate) {
+            return new RingHost.Operate(operate.request(), replyTo);
+        } else if (command instanceof RingHost.BootstrapNode bootstrap) {
+            return withReplyTo(bootstrap.operate(), replyTo);
+        } else if (command instanceof RingHost.StopNode stop) {
+            return new RingHost.StopNode(stop.node(), replyTo);
+        } else if (command instanceof RingHost.CrashNode crash) {
+            return new RingHost.CrashNode(crash.node(), replyTo);
+        } else if (command instanceof RingHost.StartNode start) {
+            return new RingHost.StartNode(start.node(), replyTo);
+        } else if (command instanceof RingHost.CancelJoin cancel) {
+            return new RingHost.CancelJoin(cancel.node(), replyTo);
+        } else if (command instanceof RingHost.ForceRemoval) {
+            return new RingHost.ForceRemoval(replyTo);
+        } else if (command instanceof RingHost.Init) {
+            return new RingHost.Init(replyTo);
+        } else if (command instanceof RingHost.Drain) {
+            return new RingHost.Drain(replyTo);
+        }
+        throw new IllegalArgumentException("the supervisor handles " + command + " itself");
+    }
+
+    /** Starts an actor that replies to the commands that were in the mailbox of a host when it stopped, or were sent to it later. */
+    static void replyToDeadLetters(ActorSystem<?> system) {
+        Behavior<DeadLetter> behavior = Behaviors.receiveMessage(letter -> {
+            if (letter.message() instanceof ExpectsOutcome command) {
+                command.replyTo().tell(HOST_STOPPED);
+            }
+            return Behaviors.same();
+        });
+        var actor = system.systemActorOf(behavior, "ringsim-dead-letters", Props.empty());
+        system.classicSystem().eventStream().subscribe(Adapter.toClassic(actor), DeadLetter.class);
+    }
+}
