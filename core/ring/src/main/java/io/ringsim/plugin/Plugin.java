@@ -5,6 +5,22 @@ package io.ringsim.plugin;
  * {@code ReplicaPlacement}, {@code TokenAllocator}, {@code FailureDetector}, {@code StreamSourcePolicy},
  * {@code FaultPlugin}, {@code Invariant}, {@code MetricPlugin} or {@code RequestGenerator}.
  *
+ * <pre>{@code
+ * public final class PrimaryOnly implements ReplicaPlacement {
+ *     public String name() {
+ *         return "primary-only";
+ *     }
+ *
+ *     public int replicationFactor() {
+ *         return 1;
+ *     }
+ *
+ *     public List<NodeId> replicas(TokenRing ring, Token token) {
+ *         return List.of(ring.owner(token));
+ *     }
+ * }
+ * }</pre>
+ *
  * <p>The class must be public, have a public constructor without parameters, and be listed in
  * {@code META-INF/services/io.ringsim.plugin.Plugin}. It is found through the thread's context class loader.
  *

@@ -61,7 +61,7 @@ class ApiCommentsTest {
     }
 
     /** Returns the files that declare the API types and their packages. */
-    private static List<Path> sourceFiles() {
+    static List<Path> sourceFiles() {
         var names = API_TYPES.stream()
                 .map(type -> type.replaceFirst("\\$.*", "").replace('.', '/') + ".java")
                 .flatMap(file -> Stream.of(file, file.replaceFirst("\\w+\\.java", "package-info.java")))

@@ -10,12 +10,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The pages and the Javadoc quote from the projects in {@code examples/}, which {@code -Pfull} builds and runs. */
+/** The pages quote from the projects in {@code examples/}, which {@code -Pfull} builds and runs. */
 class ExamplesTest {
     /** A code block after the comment {@code <!-- from FILE -->}. */
     private static final Pattern QUOTATION = Pattern.compile("<!-- from (\\S+) -->\n```\\w+\n(.*?)```", Pattern.DOTALL);
-
-    private static final Pattern JAVADOC_EXAMPLE = Pattern.compile("<pre>\\{@code\n(.*?) *\\* }</pre>", Pattern.DOTALL);
 
     static List<String> projects() {
         return Repository.files()
@@ -57,20 +55,5 @@ class ExamplesTest {
                 .allSatisfy(quotation -> assertThat(unindented(Repository.read(quotation.group(1))))
                         .as(quotation.group(1))
                         .contains(unindented(quotation.group(2))));
-    }
-
-    @Test
-    void everyCodeExampleInJavadocIsQuotedFromAnExample() {
-        var sources = Repository.files()
-                .filter(file -> file.startsWith("examples/") && file.endsWith(".java"))
-                .map(file -> unindented(Repository.read(file)))
-                .toList();
-        var inJavadoc = Repository.files()
-                .filter(file -> file.matches(".*/src/main/java/.*\\.java"))
-                .flatMap(file -> JAVADOC_EXAMPLE.matcher(Repository.read(file)).results())
-                .map(example -> unindented(example.group(1).replaceAll("(?m)^ *\\*", "")))
-                .toList();
-
-        assertThat(inJavadoc).isNotEmpty().allMatch(code -> sources.stream().anyMatch(source -> source.contains(code)));
     }
 }

@@ -30,6 +30,17 @@ import org.jspecify.annotations.Nullable;
  * The Akka extension that copies named sets of files between actor systems. One member {@linkplain #offer offers} a set,
  * and others {@linkplain #fetch fetch} it. Thread-safe, and no method blocks.
  *
+ * <pre>{@code
+ * void publish(ActorSystem<?> system) {
+ *     FileStreaming.get(system).offer("index", FileSet.directory(Path.of("index")));
+ * }
+ *
+ * CompletionStage<FileTransfer.Progress> copy(ActorSystem<?> system, akka.actor.Address publisher) {
+ *     var target = FileSet.directory(Path.of("index-copy"));
+ *     return FileStreaming.get(system).fetch("index", publisher, target).result();
+ * }
+ * }</pre>
+ *
  * <p>Content travels over Artery in stream sessions, with backpressure and throttling. A corrupt chunk is requested
  * again, and an interrupted transfer resumes after the last byte written.
  *
