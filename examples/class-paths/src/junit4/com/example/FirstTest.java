@@ -31,10 +31,10 @@ public class FirstTest {
 
     @Test
     public void ordersSurviveAStoppedNode() {
-        try (var cluster = Cluster.builder().addContactPointsWithPorts(RING.node(1).address()).build()) {
+        try (var cluster = Cluster.builder().addContactPointsWithPorts(RING.node("n1").address()).build()) {
             var session = cluster.connect("test");
             assertEquals(3, cluster.getMetadata().getAllHosts().size());
-            RING.node(2).stop();
+            RING.node("n2").stop();
 
             session.execute("INSERT INTO orders (customer, item) VALUES ('alice', 'tea')");
 

@@ -15,7 +15,7 @@ class FirstTest {
 
     @Test
     void ordersSurviveAStoppedNode(CqlSession session) {
-        RING.node(2).stop();
+        RING.node("n2").stop();
 
         session.execute("INSERT INTO orders (customer, item) VALUES ('alice', 'tea')");
 

@@ -10,7 +10,7 @@ class StoppedNodeTest extends ShopTestBase {
     @Test
     void ordersSurviveAStoppedNode(@Autowired Orders orders) {
         var order = new Order("alice", "tea");
-        RING.node(2).stop();
+        RING.node("n2").stop();
 
         orders.save(order);
 

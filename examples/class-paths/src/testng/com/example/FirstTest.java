@@ -31,7 +31,7 @@ public class FirstTest {
     @Test
     public void ordersSurviveAStoppedNode() {
         var session = RING.session();
-        RING.node(2).stop();
+        RING.node("n2").stop();
 
         session.execute("INSERT INTO orders (customer, item) VALUES ('alice', 'tea')");
 

@@ -29,21 +29,21 @@ class CacheRingTest {
         var events = new ArrayList<RingEvent>();
         members.events().runForeach(events::add, web);
 
-        var caches = new TreeMap<NodeId, ActorSystem<Void>>();
+        var caches = new TreeMap<String, ActorSystem<Void>>();
         for (var name : List.of("cache-1", "cache-2", "cache-3")) {
             ActorSystem<Void> cache = simulation.start("shop", Behaviors.empty(), CLUSTER);
             simulation.await(RingMembership.get(cache).join(name, 16), Duration.ofSeconds(30));
-            caches.put(new NodeId(name), cache);
+            caches.put(name, cache);
         }
         simulation.runFor(Duration.ofSeconds(30)); // every member learns of the joins, even after a pause
-        List<NodeId> owners = members.ring().replicas("alice", 2);
+        List<String> owners = members.ring().replicas("alice", 2);
 
         simulation.crash(caches.get(owners.get(0)));
         simulation.runFor(Duration.ofSeconds(15));
-        assertThat(events).endsWith(new RingEvent.NodeDown(owners.get(0)));
+        assertThat(events).endsWith(new RingEvent.NodeDown(new NodeId(owners.get(0))));
         assertThat(members.ring().replicas("alice", 2)).isEqualTo(owners); // a node that is down keeps its keys
 
-        simulation.await(members.remove(owners.get(0).value()), Duration.ofSeconds(10));
+        simulation.await(members.remove(owners.get(0)), Duration.ofSeconds(10));
         assertThat(members.ring().replicas("alice", 2)).hasSize(2).startsWith(owners.get(1));
     }
 }

@@ -14,7 +14,7 @@ class OrdersTest {
     @Test
     void ordersSurviveAStoppedNode(CqlSession session) {
         var orders = new Orders(session);
-        RING.node(2).stop();
+        RING.node("n2").stop();
 
         orders.place("alice", "tea");
 

@@ -29,6 +29,16 @@ import java.util.stream.IntStream;
  * The ring spans the cluster members that use the extension, or a single actor system without Akka Cluster. A member
  * may join any number of nodes, or none.
  *
+ * <pre>{@code
+ * CompletionStage<List<String>> liveOwners(ActorSystem<?> system, String key) {
+ *     var members = RingMembership.get(system);
+ *     return members.join("cache-1", 16).thenApply(joined -> {
+ *         var ring = members.ring();
+ *         return ring.replicas(key, 3).stream().filter(ring::isUp).toList();
+ *     });
+ * }
+ * }</pre>
+ *
  * <p>The ring is eventually consistent, and both sides of a partition can change it. A coordinated shutdown marks the
  * local nodes down in the phase {@code before-cluster-shutdown}; they keep their tokens.
  *

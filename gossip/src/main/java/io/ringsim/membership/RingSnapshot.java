@@ -30,9 +30,9 @@ public final class RingSnapshot {
         this.tokenRing = tokenRing;
     }
 
-    /** {@return all nodes, up or down, as an immutable list sorted by name} */
-    public List<NodeId> nodes() {
-        return List.copyOf(claims.keySet());
+    /** {@return the names of all nodes, up or down, as an immutable, sorted list} */
+    public List<String> nodes() {
+        return claims.keySet().stream().map(NodeId::value).toList();
     }
 
     /**
@@ -40,10 +40,10 @@ public final class RingSnapshot {
      *
      * @param key the key, whose UTF-8 bytes are hashed with Murmur3
      * @param replicationFactor the number of replicas; at least 1
-     * @return an immutable list of distinct nodes, the primary replica first; shorter if the ring has fewer nodes
+     * @return an immutable list of distinct node names, the primary replica first; shorter if the ring has fewer nodes
      * @throws IllegalArgumentException if the replication factor is less than 1
      */
-    public List<NodeId> replicas(String key, int replicationFactor) {
+    public List<String> replicas(String key, int replicationFactor) {
         if (replicationFactor < 1) {
             throw new IllegalArgumentException(
                     "the replication factor must be at least 1, but is " + replicationFactor);
@@ -56,28 +56,32 @@ public final class RingSnapshot {
      *
      * @param key the key, whose UTF-8 bytes are hashed with Murmur3
      * @param strategy the placement, such as a {@link io.ringsim.ring.NetworkTopologyStrategy}
-     * @return an immutable list of distinct nodes, in the strategy's order; empty if the ring is empty
+     * @return an immutable list of distinct node names, in the strategy's order; empty if the ring is empty
      */
-    public List<NodeId> replicas(String key, ReplicationStrategy strategy) {
-        return strategy.replicas(tokenRing, token(key));
+    public List<String> replicas(String key, ReplicationStrategy strategy) {
+        return strategy.replicas(tokenRing, token(key)).stream()
+                .map(NodeId::value)
+                .toList();
     }
 
     /**
      * {@return whether a node is in the ring and runs on a reachable host}
      *
-     * @param node any node
+     * @param node the name of any node
+     * @throws IllegalArgumentException if the name is empty or contains white space
      */
-    public boolean isUp(NodeId node) {
-        return claim(node).filter(Claim::isUp).isPresent();
+    public boolean isUp(String node) {
+        return claim(new NodeId(node)).filter(Claim::isUp).isPresent();
     }
 
     /**
      * {@return the address of the actor system that runs a node or ran it last; empty if the node is not in the ring}
      *
-     * @param node any node
+     * @param node the name of any node
+     * @throws IllegalArgumentException if the name is empty or contains white space
      */
-    public Optional<Address> hostOf(NodeId node) {
-        return claim(node).map(Claim::host);
+    public Optional<Address> hostOf(String node) {
+        return claim(new NodeId(node)).map(Claim::host);
     }
 
     /** {@return the tokens, ranges, locations and ownership of the nodes} */

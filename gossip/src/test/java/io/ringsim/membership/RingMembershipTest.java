@@ -48,7 +48,7 @@ class RingMembershipTest {
         await(members.join("a", 16));
         var events = eventsOf(0);
 
-        assertThat(members.ring().replicas("alice", 3)).containsExactlyInAnyOrder(A, new NodeId("b"));
+        assertThat(members.ring().replicas("alice", 3)).containsExactlyInAnyOrder("a", "b");
         assertThat(members.ring().tokenRing().tokensOf(A)).hasSize(16);
         assertThat(members.ring().tokenRing().location(A)).isEqualTo(new Location("dc1", "r7"));
         await(members.leave("a"));
@@ -120,7 +120,7 @@ class RingMembershipTest {
 
         assertThat(events).containsExactly("NodeJoined a", "NodeUp a", "NodeDown a", "NodeUp a");
         assertThat(observer.ring().tokenRing().tokensOf(A)).isEqualTo(tokens);
-        assertThat(observer.ring().hostOf(A)).contains(systems.get(2).address());
+        assertThat(observer.ring().hostOf("a")).contains(systems.get(2).address());
     }
 
     @Test
@@ -142,7 +142,7 @@ class RingMembershipTest {
 
         assertThat(List.of(left.ring(), right.ring())).allSatisfy(ring -> {
             assertThat(ring).hasToString("[a UP, b UP, c UP]");
-            assertThat(ring.hostOf(A)).contains(systems.get(0).address());
+            assertThat(ring.hostOf("a")).contains(systems.get(0).address());
         });
         assertThat(events).containsSubsequence("NodeDown a", "NodeUp a");
     }

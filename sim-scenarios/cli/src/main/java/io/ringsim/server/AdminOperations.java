@@ -4,6 +4,7 @@ import io.ringsim.host.HostedNode;
 import io.ringsim.host.RingHost;
 import io.ringsim.host.local.EmbeddedRing;
 import io.ringsim.input.MalformedTextException;
+import io.ringsim.input.Suggestion;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Decommission;
@@ -139,11 +140,9 @@ final class AdminOperations {
             throws IOException {
         var form = RequestForms.named(operationName);
         if (form.isEmpty()) {
-            response.sendText(
-                    404,
-                    "unknown operation " + operationName
-                            + "; use one of init, leave, cancel, resume, accept, compact, snapshots, stop, "
-                            + String.join(", ", RequestForms.names()));
+            var remedy = Suggestion.remedy(
+                    operationName, AdminParameters.byOperation().keySet());
+            response.sendText(404, "unknown operation " + operationName + "; " + remedy);
             return;
         }
         try {

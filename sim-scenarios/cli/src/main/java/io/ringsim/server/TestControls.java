@@ -6,6 +6,7 @@ import io.ringsim.host.local.EmbeddedRing;
 import io.ringsim.host.local.StatementRule;
 import io.ringsim.host.local.StatementRules;
 import io.ringsim.input.MalformedTextException;
+import io.ringsim.input.Suggestion;
 import io.ringsim.input.Units;
 import java.io.IOException;
 import java.time.Duration;
@@ -16,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.stream.Stream;
+import java.util.TreeSet;
 
 /** Runs one {@link TestOperation} on an embedded ring. The response is sent when all nodes have seen the effect. */
 final class TestControls {
@@ -33,7 +34,7 @@ final class TestControls {
             "load-snapshot");
 
     private record RuleJson(
-            String statements, String effect, Optional<String> node, OptionalInt times, Duration delay, int fired) {}
+            String statements, String effect, Optional<String> node, OptionalInt times, Duration latency, int fired) {}
 
     private record RequestJson(
             String node,
@@ -65,11 +66,9 @@ final class TestControls {
     void respond(HttpResponder response, String name) {
         var operation = TestOperation.named(name);
         if (operation.isEmpty()) {
-            var names = Stream.concat(
-                            Arrays.stream(TestOperation.values()).map(Object::toString), HOST_OPERATIONS.stream())
-                    .distinct()
-                    .toList();
-            response.sendText(404, "ringsim up has no operation " + name + "; use one of " + String.join(", ", names));
+            var names = new TreeSet<>(HOST_OPERATIONS);
+            Arrays.stream(TestOperation.values()).map(Object::toString).forEach(names::add);
+            response.sendText(404, "ringsim up has no operation " + name + "; " + Suggestion.remedy(name, names));
             return;
         }
         try {
@@ -90,13 +89,14 @@ final class TestControls {
             case CRASH -> nodes().forEach(ring::crash);
             case START -> start();
             case PAUSE -> nodes().forEach(ring::pause);
-            case SLOW -> nodes().forEach(node -> ring.slow(node, Units.time(required("delay", "200ms"))));
-            case RESUME -> nodes().forEach(ring::resume);
+            case DELAY -> nodes().forEach(node -> ring.slow(node, Units.time(required("latency", "200ms"))));
+            case RESUME ->
+                throw new MalformedTextException("resume continues a join", "use heal to end a pause or a delay");
             case PARTITION -> ring.partition(nodes());
-            case HEAL -> ring.heal();
+            case HEAL -> heal();
             case RECOVER -> ring.recover();
-            case ADD -> results.put("node", "n" + ring.add());
-            case DECOMMISSION -> ring.decommission(number(required("node", "n2")), isForced());
+            case BOOTSTRAP -> results.put("node", "n" + ring.add());
+            case DECOMMISSION -> ring.decommission(ring.nodeNumber(required("node", "n2")), isForced());
             case ADD_RULE -> ring.statements().add(rule());
             case RULES ->
                 results.put(
@@ -117,6 +117,14 @@ final class TestControls {
     private void start() throws IOException {
         for (int node : nodes()) {
             ring.restart(node);
+        }
+    }
+
+    private void heal() {
+        if (arguments.containsKey("node")) {
+            nodes().forEach(ring::resume);
+        } else {
+            ring.healAll();
         }
     }
 
@@ -145,7 +153,7 @@ final class TestControls {
                 coordinator(),
                 optional("times").stream().mapToInt(TestControls::times).findFirst(),
                 effect,
-                optional("delay").map(Units::time).orElse(Duration.ZERO));
+                optional("latency").map(Units::time).orElse(Duration.ZERO));
     }
 
     private static RuleJson ruleJson(StatementRules.Status status) {
@@ -180,22 +188,13 @@ final class TestControls {
 
     private List<Integer> nodes() {
         return Arrays.stream(required("node", "n2 or n2,n3").split(",", -1))
-                .map(this::number)
+                .map(ring::nodeNumber)
                 .distinct()
                 .toList();
     }
 
     private OptionalInt coordinator() {
-        return optional("node").stream().mapToInt(this::number).findFirst();
-    }
-
-    private int number(String node) {
-        if (!node.matches("n\\d{1,9}")) {
-            throw new MalformedTextException("'" + node + "' is not the name of a node", "use for example n2");
-        }
-        int number = Integer.parseInt(node.substring(1));
-        ring.check(number);
-        return number;
+        return optional("node").stream().mapToInt(ring::nodeNumber).findFirst();
     }
 
     private static int times(String text) {

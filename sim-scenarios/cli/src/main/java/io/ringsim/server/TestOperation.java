@@ -5,20 +5,20 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The admin operations with which a test controls the ring of {@code ringsim up}. */
+/** The admin operations with which a test controls the ring of {@code ringsim up}. They use the words of scenario files. */
 public enum TestOperation {
     STOP("node"),
     CRASH("node"),
     START("node"),
     PAUSE("node"),
-    SLOW("node", "delay"),
+    DELAY("node", "latency"),
     RESUME("node"),
     PARTITION("node"),
-    HEAL,
+    HEAL("node"),
     RECOVER,
-    ADD,
+    BOOTSTRAP,
     DECOMMISSION("node", "force"),
-    ADD_RULE("statements", "effect", "node", "times", "delay"),
+    ADD_RULE("statements", "effect", "node", "times", "latency"),
     RULES,
     CLEAR_RULES,
     REQUESTS("statements", "node"),
@@ -52,6 +52,7 @@ public enum TestOperation {
         return switch (this) {
             case STOP ->
                 hasNode ? Optional.of("stop applies to the whole of a deployed host; omit the node") : Optional.empty();
+            case BOOTSTRAP -> Optional.of("a deployed host bootstraps its nodes when it starts; start another host");
             case FLUSH, COMPACT -> Optional.empty();
             case RESUME, DECOMMISSION ->
                 hasNode ? Optional.empty() : Optional.of("no node was given; specify the node to " + this);

@@ -14,7 +14,6 @@ import io.ringsim.data.Bytes;
 import io.ringsim.host.RingException.Kind;
 import io.ringsim.membership.RingMembership;
 import io.ringsim.ring.Location;
-import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingEvent;
 import io.ringsim.streaming.files.FileSet;
 import io.ringsim.streaming.files.FileStreaming;
@@ -263,7 +262,7 @@ class ClusteredRingTest {
         members.await(RingMembership.get(member).join("cache-1", 4));
 
         assertThat(directory.resolve("copy/prices")).hasContent("tea 3");
-        assertThat(RingMembership.get(member).ring().nodes()).containsExactly(new NodeId("cache-1"));
+        assertThat(RingMembership.get(member).ring().nodes()).containsExactly("cache-1");
         assertThat(members.await(orders(web).get("alice", ALL))).contains("tea");
     }
 

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class Engine {
     /** The static methods of {@code io.ringsim.host.local.TestRingBridge}. */
     interface Bridge {
-        Object start(List<String> datacenters, List<String> racks, int vnodes, Map<String, String> users);
+        Object start(List<String> datacenters, int racks, int vnodes, Map<String, String> users);
 
         boolean initialize(
                 Object ring, String keyspace, String replication, List<String> scripts, UnaryOperator<String> files);
@@ -43,7 +43,7 @@ final class Engine {
 
         List<InetSocketAddress> contactPoints(String datacenter);
 
-        void check(int number);
+        int nodeNumber(String name);
 
         void stop(int number);
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * A statement that a client sent to a {@link TestRing}. Each statement of a driver's batch, each page and each retry is a separate
  * instance. Immutable.
  *
- * @param node the number of the coordinator, starting at 1
+ * @param node the name of the coordinator, such as {@code n1}
  * @param cql the text of the statement, with its bind markers; passwords of role statements are masked
  * @param level the consistency level, such as {@code LOCAL_QUORUM}
  * @param serialLevel the serial consistency level: {@code SERIAL} or {@code LOCAL_SERIAL}
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *     list, a user-defined type is a map from field names to values, and a duration is a string
  */
 public record ReceivedStatement(
-        int node,
+        String node,
         String cql,
         String level,
         String serialLevel,
@@ -35,7 +35,7 @@ public record ReceivedStatement(
     @SuppressWarnings("unchecked") // TestRingBridge.recorded lists the components in this order
     static ReceivedStatement of(List<Object> components) {
         return new ReceivedStatement(
-                (Integer) components.get(0),
+                (String) components.get(0),
                 (String) components.get(1),
                 (String) components.get(2),
                 (String) components.get(3),

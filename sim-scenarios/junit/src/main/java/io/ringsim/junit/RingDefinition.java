@@ -15,7 +15,7 @@ final class RingDefinition {
     /** The datacenter of each node. */
     List<String> datacenters = List.of();
 
-    List<String> racks = List.of("rack1");
+    int racks = 1;
     int vnodes = 1;
     String keyspace = "test";
     OptionalInt replicas = OptionalInt.empty();
@@ -38,7 +38,7 @@ final class RingDefinition {
     /** Returns the replication of the keyspace as a CQL map. SimpleStrategy suits only a single datacenter with a single rack. */
     String replication() {
         var names = datacenters.stream().distinct().toList();
-        if (names.size() == 1 && racks.size() == 1) {
+        if (names.size() == 1 && racks == 1) {
             return "{'class': 'SimpleStrategy', 'replication_factor': " + replicas.orElse(datacenters.size()) + "}";
         }
         return names.stream()

@@ -11,23 +11,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TestNode {
     private final TestRing ring;
-    private final int number;
+    final int number;
 
     TestNode(TestRing ring, int number) {
         this.ring = ring;
         this.number = number;
     }
 
-    /** {@return the number of the node, starting at 1} */
-    public int number() {
-        return number;
-    }
-
-    int numberIn(TestRing expected) {
-        if (!ring.equals(expected)) {
-            throw new IllegalArgumentException(this + " belongs to another ring");
-        }
-        return number;
+    /** {@return the name of the node, such as <code>n1</code>} Logs, errors and {@code ringsim up} use the same names. */
+    public String name() {
+        return "n" + number;
     }
 
     /** {@return the CQL address of the node, which stays the same across restarts} */
@@ -110,6 +103,6 @@ public final class TestNode {
 
     @Override
     public String toString() {
-        return "node " + number;
+        return name();
     }
 }

@@ -4,18 +4,25 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A ring of CQL nodes in the test's JVM, into which a test can inject faults. The nodes run in an isolated class loader, keep their
- * data in memory, and listen on loopback addresses.
+ * data in memory, and listen on loopback addresses. They are named n1, n2 and so on.
+ *
+ * <pre>{@code
+ * try (var ring = TestRing.ofNodes(3).start()) {
+ *     ring.execute("CREATE TABLE carts (id int PRIMARY KEY, item text)");
+ *     ring.node("n2").stop();
+ *     ring.session().execute("INSERT INTO carts (id, item) VALUES (1, 'tea')");
+ * }
+ * }</pre>
  *
  * <p>With JUnit Jupiter, annotate a field with {@code @RegisterExtension}. The ring starts before the first test, injects
  * {@code CqlSession} parameters, and is {@linkplain #reset reset} after each test. Test classes can share a ring; their tests then
@@ -43,7 +50,7 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
     }
 
     /**
-     * {@return a ring with one datacenter, {@code datacenter1}} The ring is not started yet.
+     * {@return a ring of the nodes n1, n2, ... in the datacenter {@code datacenter1}} The ring is not started yet.
      *
      * @throws IllegalArgumentException if {@code nodes} is less than 1
      */
@@ -78,64 +85,29 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
         return count;
     }
 
-    private static List<String> distinct(String kind, List<String> names) {
-        if (names.stream().filter(name -> !name.isBlank()).distinct().count() < positive(kind, names.size())) {
-            throw new IllegalArgumentException(kind + " need distinct, non-blank names, not " + names);
-        }
-        return names;
-    }
-
     /**
-     * {@return a copy with one more datacenter} Its nodes are numbered after the existing ones.
+     * {@return a copy with one more datacenter} The names of its nodes continue the numbering.
      *
      * @throws IllegalArgumentException if the name is blank or taken, or {@code nodes} is less than 1
      */
     public TestRing datacenter(String name, int nodes) {
-        distinct(
-                "datacenters",
-                Stream.concat(definition.datacenters.stream().distinct(), Stream.of(name))
-                        .toList());
+        if (name.isBlank() || definition.datacenters.contains(name)) {
+            throw new IllegalArgumentException("datacenters need distinct, non-blank names, not '" + name + "'");
+        }
         var added = Collections.nCopies(positive("nodes", nodes), name);
         return with(copy -> copy.datacenters =
                 Stream.concat(copy.datacenters.stream(), added.stream()).toList());
     }
 
     /**
-     * {@return a copy whose nodes are assigned to datacenters round-robin} With two datacenters, nodes 1, 3 and 5 are in the first.
-     *
-     * @param names the datacenters, which replace the existing ones
-     * @throws IllegalArgumentException if the names are not distinct, or there are none, or more than nodes
-     */
-    public TestRing datacenters(String... names) {
-        int nodes = definition.datacenters.size();
-        if (distinct("datacenters", List.of(names)).size() > nodes) {
-            throw new IllegalArgumentException(
-                    "each datacenter needs a node; found nodes = " + nodes + " and datacenters = " + List.of(names));
-        }
-        return with(copy -> copy.datacenters = IntStream.range(0, nodes)
-                .mapToObj(index -> names[index % names.length])
-                .toList());
-    }
-
-    /**
-     * {@return a copy with the racks {@code rack1}, {@code rack2} and so on}
+     * {@return a copy with the racks {@code rack1}, {@code rack2} and so on} The nodes of each datacenter are assigned
+     * to them round-robin.
      *
      * @param count the number of racks in each datacenter; 1 by default
      * @throws IllegalArgumentException if the count is less than 1
      */
     public TestRing racks(int count) {
-        return racks(IntStream.rangeClosed(1, positive("racks", count))
-                .mapToObj(rack -> "rack" + rack)
-                .toArray(String[]::new));
-    }
-
-    /**
-     * {@return a copy in which the nodes of each datacenter are assigned to racks round-robin}
-     *
-     * @throws IllegalArgumentException if the names are not distinct, or there are none
-     */
-    public TestRing racks(String... names) {
-        return with(copy -> copy.racks = distinct("racks", List.of(names)));
+        return with(copy -> copy.racks = positive("racks", count));
     }
 
     /**
@@ -208,8 +180,8 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
         return running;
     }
 
-    /** {@return true if the ring has started and is not closed} Does not start the ring. */
-    public synchronized boolean isRunning() {
+    /** Returns true if the ring has started and is not closed. Does not start the ring. */
+    synchronized boolean isRunning() {
         return running != null;
     }
 
@@ -306,17 +278,16 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
     /**
      * {@return a node of the ring}
      *
-     * @param number the number of the node, starting at 1
-     * @throws IllegalArgumentException if the ring has no such node
+     * @param name the name of the node: {@code n1}, {@code n2} and so on
+     * @throws IllegalArgumentException if the ring has no such node; the message lists the names
      */
-    public TestNode node(int number) {
-        running().nodes.check(number);
-        return new TestNode(this, number);
+    public TestNode node(String name) {
+        return new TestNode(this, running().nodes.nodeNumber(name));
     }
 
     /** {@return all nodes, running or not, in the order of their numbers} The list is unmodifiable. */
     public List<TestNode> nodes() {
-        return running().numbers(contactPoints()).stream().map(this::node).toList();
+        return nodesAt(contactPoints());
     }
 
     /**
@@ -325,39 +296,38 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
      * @throws IllegalArgumentException if the ring has no such datacenter
      */
     public List<TestNode> nodes(String datacenter) {
-        return running().numbers(contactPoints(datacenter)).stream()
-                .map(this::node)
+        return nodesAt(contactPoints(datacenter));
+    }
+
+    private List<TestNode> nodesAt(List<InetSocketAddress> addresses) {
+        return running().numbers(addresses).stream()
+                .map(number -> new TestNode(this, number))
                 .toList();
     }
 
     /**
-     * Bootstraps another node. The first added node joins the datacenter of node 1, the second that of node 2, and so on. Blocks until
+     * Bootstraps another node. The first added node joins the datacenter of n1, the second that of n2, and so on. Blocks until
      * it has streamed its data and serves clients.
      *
      * @throws IllegalStateException if the bootstrap is rejected or fails, for example because a replica is down
      */
     public TestNode bootstrap() {
-        return node(running().add());
-    }
-
-    /**
-     * Partitions the network, as {@link #isolate(Collection)} does.
-     *
-     * @param side the nodes to separate from all others
-     */
-    public void isolate(TestNode... side) {
-        isolate(List.of(side));
+        return new TestNode(this, running().add());
     }
 
     /**
      * Partitions the network between these nodes and all others, replacing any earlier partition. Blocks until each side has marked
      * the other DOWN. Clients reach both sides.
      *
-     * @param side the nodes to separate from all others
-     * @throws IllegalArgumentException if either side would be empty
+     * @param side the names of nodes or of whole datacenters, such as {@code n1} or {@code dc2}
+     * @throws IllegalArgumentException if a name is unknown, or either side would be empty
      */
-    public void isolate(Collection<TestNode> side) {
-        var numbers = side.stream().map(node -> node.numberIn(this)).distinct().toList();
+    public void isolate(String... side) {
+        var numbers = new TreeSet<Integer>();
+        for (var name : side) {
+            var nodes = definition.datacenters.contains(name) ? nodes(name) : List.of(node(name));
+            nodes.forEach(node -> numbers.add(node.number));
+        }
         if (numbers.isEmpty()) {
             throw new IllegalArgumentException("a partition needs nodes on both sides; name the nodes of one side");
         }

@@ -28,10 +28,11 @@ public final class TestStatements {
     /**
      * {@return the part of this selection that one node coordinates}
      *
-     * @param coordinator the node to which the client sends the statements
+     * @param coordinator the name of the node to which the client sends the statements
+     * @throws IllegalArgumentException if the ring has no such node
      */
-    public TestStatements on(TestNode coordinator) {
-        return new TestStatements(ring, selector, OptionalInt.of(coordinator.numberIn(ring)), times);
+    public TestStatements on(String coordinator) {
+        return new TestStatements(ring, selector, OptionalInt.of(ring.node(coordinator).number), times);
     }
 
     /**

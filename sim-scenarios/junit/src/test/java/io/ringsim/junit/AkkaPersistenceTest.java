@@ -114,7 +114,7 @@ class AkkaPersistenceTest {
     void eventsSnapshotsAndTagsSurviveADeadNode() {
         var before = ActorSystem.create(new Basket(), "shop", config());
         List.of("a", "b", "c", "d").forEach(item -> add(before, item));
-        RING.node(2).stop();
+        RING.node("n2").stop();
         assertThat(add(before, "e")).isEqualTo("abcde");
         end(before);
 

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** A ring with datacenters, racks and vnodes, as the Java driver sees it. */
 class DatacentersTest {
     @RegisterExtension
-    static final TestRing RING = TestRing.ofNodes(4)
-            .datacenters("east", "west")
+    static final TestRing RING = TestRing.ofDatacenter("east", 2)
+            .datacenter("west", 2)
             .racks(2)
             .numTokens(8)
             .schema("orders.cql");
@@ -38,7 +38,7 @@ class DatacentersTest {
 
         assertThat(nodes)
                 .extracting(node -> node.getDatacenter() + "/" + node.getRack())
-                .containsExactly("east/rack1", "west/rack1", "east/rack2", "west/rack2");
+                .containsExactly("east/rack1", "east/rack2", "west/rack1", "west/rack2");
         assertThat(nodes)
                 .allSatisfy(
                         node -> assertThat(metadata.getTokenMap().orElseThrow().getTokens(node))
@@ -49,7 +49,7 @@ class DatacentersTest {
 
     @Test
     void aDatacenterThatIsCutOffServesLocalQuorumButNotEachQuorum(CqlSession session) {
-        RING.isolate(RING.node(2), RING.node(4));
+        RING.isolate("n3", "n4");
 
         session.execute(order("alice", DefaultConsistencyLevel.LOCAL_QUORUM));
         assertThatThrownBy(() -> session.execute(order("alice", DefaultConsistencyLevel.EACH_QUORUM)))
@@ -63,8 +63,8 @@ class DatacentersTest {
     @Test
     void theOtherDatacenterServesWhileOneIsStopped(CqlSession session) {
         session.execute(order("bob", DefaultConsistencyLevel.EACH_QUORUM));
-        RING.node(1).stop();
-        RING.node(3).stop();
+        RING.node("n1").stop();
+        RING.node("n2").stop();
 
         try (var west = RING.session("west")) {
             var read = SimpleStatement.newInstance("SELECT * FROM orders WHERE who = 'bob'")
@@ -92,10 +92,16 @@ class DatacentersTest {
     }
 
     @Test
+    void nodesAreNamedAcrossTheDatacenters() {
+        assertThat(RING.nodes("west")).extracting(TestNode::name).containsExactly("n3", "n4");
+        assertThatThrownBy(() -> RING.node("3")).hasMessage("the ring has no node 3; its nodes are [n1, n2, n3, n4]");
+    }
+
+    @Test
     void aLayoutWithAnEmptyDatacenterOrWithoutTokensIsRejected() {
-        assertThatThrownBy(() -> TestRing.ofNodes(1).datacenters("east", "west"))
-                .hasMessageContaining("each datacenter needs a node; found nodes = 1");
-        assertThatThrownBy(() -> TestRing.ofNodes(2).datacenters("east", "east"))
+        assertThatThrownBy(() -> TestRing.ofNodes(1).datacenter("west", 0))
+                .hasMessageContaining("nodes (0) must be at least 1");
+        assertThatThrownBy(() -> TestRing.ofDatacenter("east", 1).datacenter("east", 1))
                 .hasMessageContaining("distinct");
         assertThatThrownBy(() -> TestRing.ofNodes(2).numTokens(0)).hasMessageContaining("numTokens (0)");
     }

@@ -42,7 +42,7 @@ class FaultRoundsTest {
     @Test
     void aFaultIsVisibleOnAllNodesWhenTheCallReturns(CqlSession session) {
         for (int round = 0; round < Integer.getInteger("ringsim.rounds", 6); round++) {
-            var target = RING.node(round % 3 + 1);
+            var target = RING.node("n" + (round % 3 + 1));
 
             Runnable end = round % 2 == 0 ? target::stop : target::crash;
             end.run();
@@ -53,7 +53,7 @@ class FaultRoundsTest {
             assertAlive(target, 3);
             RING.nodes().forEach(node -> assertAlive(node, 3));
 
-            RING.isolate(target);
+            RING.isolate(target.name());
             RING.nodes().forEach(node -> assertAlive(node, node.equals(target) ? 1 : 2));
 
             RING.heal();

@@ -18,7 +18,7 @@ class IsolationTest {
                 public static void main(String[] arguments) {
                     var ring = io.ringsim.junit.TestRing.ofNodes(2).start();
                     ring.execute("CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t (id) VALUES (1)");
-                    ring.node(2).stop();
+                    ring.node("n2").stop();
                     ring.reset();
                     ring.bootstrap();
                     ring.compact();

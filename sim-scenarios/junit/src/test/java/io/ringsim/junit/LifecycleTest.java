@@ -47,7 +47,7 @@ class LifecycleTest {
         @RepeatedTest(2)
         void seesOnlyItsOwnFaultsAndStatements(CqlSession session) {
             session.execute(WRITE);
-            RING.isolate(RING.node(1));
+            RING.isolate("n1");
             RING.statements("orders").timeOut();
             assertThatThrownBy(() -> session.execute(WRITE)).isInstanceOf(WriteTimeoutException.class);
             assertThat(RING.statements("orders").asked()).hasSize(2);

@@ -113,9 +113,9 @@ class RolesTest {
         admin.execute("CREATE USER Bob WITH HASHED PASSWORD '" + HASH + "' NOSUPERUSER");
         admin.execute("GRANT SELECT ON ALL KEYSPACES TO 'Bob'");
 
-        RING.node(1).stop();
-        RING.node(2).stop();
-        RING.node(2).start();
+        RING.node("n1").stop();
+        RING.node("n2").stop();
+        RING.node("n2").start();
 
         try (var bob = logIn("Bob", "tea")) {
             assertThat(names(bob, "LIST USERS")).containsExactly("Bob");

@@ -12,7 +12,7 @@ class ScriptsTest {
     @RegisterExtension
     static final TestRing RING = TestRing.ofDatacenter("dc1", 3)
             .datacenter("dc2", 1)
-            .racks("a", "b")
+            .racks(2)
             .keyspace("shop")
             .schema("/shop.cql")
             .schema("rows.cql");
@@ -24,19 +24,19 @@ class ScriptsTest {
                 .containsExactly("tea; green");
         assertThat(RING.session("dc2").getMetadata().getNodes().values())
                 .extracting(node -> node.getDatacenter() + node.getRack())
-                .containsExactlyInAnyOrder("dc1a", "dc1b", "dc1a", "dc2a");
+                .containsExactlyInAnyOrder("dc1rack1", "dc1rack2", "dc1rack1", "dc2rack1");
     }
 
     @Test
     void useHoldsForTheRestOfItsScriptOnly() {
-        try (var ring = TestRing.ofNodes(2).datacenters("dc1", "dc2").schema("shop.cql", "orders.cql")) {
+        try (var ring = TestRing.ofDatacenter("dc1", 1).datacenter("dc2", 1).schema("shop.cql", "orders.cql")) {
             ring.execute("SELECT * FROM shop.orders; SELECT * FROM test.orders");
         }
     }
 
     @Test
     void aScriptUsesTheConsistencyLevelThatItSets() {
-        RING.isolate(RING.nodes("dc2"));
+        RING.isolate("dc2");
 
         RING.execute("\uFEFFTRACING ON\r\nSELECT * FROM orders;\r\nEXIT\nnot CQL");
         assertThatThrownBy(() -> RING.execute("consistency all -- strict\nSELECT * FROM orders"))
@@ -62,8 +62,8 @@ class ScriptsTest {
     @Test
     void theRowsOfScriptsSurviveACrash() {
         try (var ring = TestRing.ofNodes(1).schema("orders.cql", "rows.cql")) {
-            ring.node(1).crash();
-            ring.node(1).start();
+            ring.node("n1").crash();
+            ring.node("n1").start();
 
             assertThat(ring.session().execute("SELECT * FROM orders").all()).hasSize(1);
         }

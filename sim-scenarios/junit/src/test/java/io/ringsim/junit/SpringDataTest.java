@@ -102,7 +102,7 @@ class SpringDataTest {
                 .mapToObj(number -> new Purchase("alice", number, Map.of("tea", number)))
                 .toList());
 
-        RING.node(2).stop();
+        RING.node("n2").stop();
         purchases.deleteByCustomerAndNumberLessThan("alice", 2);
         var page = purchases.findByCustomer("alice", CassandraPageRequest.first(3));
 

@@ -122,16 +122,17 @@ class StatementRulesTest {
 
     @Test
     void aRuleCanBeLimitedToOneCoordinator(CqlSession session) {
-        RING.statements("orders").on(RING.node(2)).beUnavailable();
+        RING.statements("orders").on("n2").beUnavailable();
 
         for (var node : session.getMetadata().getNodes().values()) {
             var failure = catchThrowable(() -> session.execute(quorum(INSERT).setNode(node)));
             assertThat(failure != null)
-                    .isEqualTo(node.getEndPoint().resolve().equals(RING.node(2).address()));
+                    .isEqualTo(
+                            node.getEndPoint().resolve().equals(RING.node("n2").address()));
         }
         assertThat(RING.statements("orders").asked())
                 .extracting(ReceivedStatement::node)
-                .containsExactlyInAnyOrder(1, 2, 3);
+                .containsExactlyInAnyOrder("n1", "n2", "n3");
     }
 
     @Test
@@ -199,15 +200,15 @@ class StatementRulesTest {
     @Test
     void aStoppedNodeAppliesATruncationWhenItRestarts(CqlSession session) {
         RING.execute(INSERT);
-        RING.node(3).stop();
+        RING.node("n3").stop();
 
         RING.truncateAll();
-        RING.node(3).start();
+        RING.node("n3").start();
 
         assertThat(session.execute(quorum("SELECT * FROM orders").setConsistencyLevel(ConsistencyLevel.ALL))
                         .all())
                 .isEmpty();
-        RING.node(3).pause();
+        RING.node("n3").pause();
         assertThatThrownBy(RING::truncateAll).hasMessageContaining("a node is paused");
     }
 

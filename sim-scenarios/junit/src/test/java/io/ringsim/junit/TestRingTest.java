@@ -37,11 +37,11 @@ class TestRingTest {
     @Test
     void ordersSurviveADeadNode(CqlSession session) {
         session.execute(order("alice", 1));
-        RING.node(2).stop();
+        RING.node("n2").stop();
         session.execute(order("alice", 2));
         assertThat(ordersOf(session, "alice")).isEqualTo(2);
 
-        RING.node(2).start();
+        RING.node("n2").start();
         assertThat(ordersOf(session, "alice")).isEqualTo(2);
     }
 
@@ -49,9 +49,9 @@ class TestRingTest {
     void ordersSurviveACrashedNode(CqlSession session) {
         session.execute(order("frank", 1).setConsistencyLevel(DefaultConsistencyLevel.ALL));
 
-        RING.node(2).crash();
+        RING.node("n2").crash();
         session.execute(order("frank", 2));
-        RING.node(2).start();
+        RING.node("n2").start();
 
         var all = SimpleStatement.newInstance("SELECT * FROM orders WHERE who = 'frank'")
                 .setConsistencyLevel(DefaultConsistencyLevel.ALL);
@@ -86,7 +86,7 @@ class TestRingTest {
 
     @Test
     void aRunningNodeCannotBeRestarted() {
-        assertThatThrownBy(RING.node(1)::start)
+        assertThatThrownBy(RING.node("n1")::start)
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessage("n1 is running; stop or crash it first");
     }
@@ -102,7 +102,7 @@ class TestRingTest {
     @Test
     void aQuorumNeedsMoreThanOneSideOfAPartition(CqlSession session) {
         var order = order("bob", 1).setNode(node(session, 1));
-        RING.isolate(RING.node(1));
+        RING.isolate("n1");
 
         assertThatThrownBy(() -> session.execute(order)).hasMessageContaining("2 required but only 1 alive");
 
@@ -113,13 +113,13 @@ class TestRingTest {
 
     @Test
     void twoNodesServeAQuorumWhileOneIsPaused(CqlSession session) {
-        RING.node(3).pause();
+        RING.node("n3").pause();
 
         session.execute(order("carol", 1).setNode(node(session, 1)));
         var toThird = order("carol", 2).setNode(node(session, 3)).setTimeout(Duration.ofMillis(100));
         assertThatThrownBy(() -> session.execute(toThird)).isInstanceOf(DriverTimeoutException.class);
 
-        RING.node(3).resume();
+        RING.node("n3").resume();
         session.execute(order("carol", 3).setNode(node(session, 3)));
     }
 

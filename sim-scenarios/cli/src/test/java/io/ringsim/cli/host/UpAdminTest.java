@@ -108,10 +108,19 @@ class UpAdminTest {
         assertThat(read.err()).contains("ALL");
     }
 
+    @ParameterizedTest
+    @CsvSource({"pause n2, heal", "delay n2 --latency 1h, heal", "pause n2, heal n2"})
+    void healEndsAPauseOrADelay(String fault, String remedy) {
+        admin(fault);
+        admin(remedy);
+
+        assertThat(cql("CONSISTENCY ALL; SELECT * FROM k.t").err()).isEmpty();
+    }
+
     @Test
     void aNodeWhoseBootstrapFailedDoesNotPreventASnapshot() {
         admin("stop n1");
-        var added = run("admin add");
+        var added = run("admin bootstrap");
         admin("start n1");
 
         assertThat(added.exitCode()).isEqualTo(ExitCode.FAILED);
@@ -148,9 +157,16 @@ class UpAdminTest {
     @CsvSource({
         "stop, is missing",
         "crash n9, no node n9",
-        "heal n1, does not have this option",
+        "recover n1, does not have this option",
         "clock --advance 3, 30s",
-        "pause n1 --delay 1s, --delay",
+        "crash two, 'no node two; its nodes are [n1, n2'",
+        "pause n1 --latency 1s, --latency",
+        "add, did you mean bootstrap?",
+        "slow n1, did you mean delay?",
+        "delay n1 --delay 1s, did you mean --latency?",
+        "resume n1, use heal",
+        "removenode n1, did you mean remove?",
+        "listsnapshots, did you mean snapshots?",
         "repair n1 --keyspace kk, not a known keyspace",
         "drain n1, ringsim up has no operation drain"
     })

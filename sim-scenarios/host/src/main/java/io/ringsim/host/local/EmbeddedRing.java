@@ -461,12 +461,17 @@ public final class EmbeddedRing implements AutoCloseable {
     }
 
     /**
-     * Checks that the ring has a node of that number.
+     * Returns the number of the node with a name such as {@code n2}.
      *
      * @throws IllegalArgumentException if it has none
      */
-    public void check(int number) {
-        node(number);
+    public int nodeNumber(String name) {
+        for (var node : nodes) {
+            if (node.value().equals(name)) {
+                return numberOf(node);
+            }
+        }
+        throw new IllegalArgumentException("the ring has no node " + name + "; its nodes are " + nodes);
     }
 
     /** Stops a node in order. It flushes first, and keeps all its data. Does nothing if the node is not running. */
@@ -561,6 +566,12 @@ public final class EmbeddedRing implements AutoCloseable {
     /** Ends the partition, if there is one. */
     public void heal() {
         partition(List.of());
+    }
+
+    /** Ends the partition, and all pauses and delays. */
+    public void healAll() {
+        nodes.forEach(faults.delays()::end);
+        heal();
     }
 
     /**

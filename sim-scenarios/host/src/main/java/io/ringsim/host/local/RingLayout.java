@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The nodes, datacenters, racks and tokens of an {@link EmbeddedRing}. Immutable.
@@ -21,11 +22,11 @@ import java.util.stream.IntStream;
  * @param nodes the number of nodes at the start, in all datacenters together; at least one for each datacenter
  * @param sequence the datacenters of the first nodes, repeated for the further ones; "datacenter1" by default. A name may occur
  *     more than once, for datacenters of different sizes
- * @param racks the distinct names of the racks in each datacenter; "rack1" by default
+ * @param racks the number of racks in each datacenter, which are named rack1, rack2 and so on; 1 by default
  * @param vnodes the number of tokens of each node ({@code num_tokens}); 1 by default. Single tokens are evenly spaced. Several
  *     come from Cassandra's token allocator, and are the same in every run
  */
-public record RingLayout(int nodes, List<String> sequence, List<String> racks, int vnodes) {
+public record RingLayout(int nodes, List<String> sequence, int racks, int vnodes) {
     /**
      * Validates the layout.
      *
@@ -33,22 +34,14 @@ public record RingLayout(int nodes, List<String> sequence, List<String> racks, i
      */
     public RingLayout {
         sequence = List.copyOf(sequence);
-        racks = List.copyOf(racks);
-        if (nodes < 1 || racks.isEmpty() || vnodes < 1) {
-            throw new IllegalArgumentException("nodes (" + nodes + "), racks (" + racks.size() + ") and vnodes ("
-                    + vnodes + ") must be at least 1");
+        if (nodes < 1 || racks < 1 || vnodes < 1) {
+            throw new IllegalArgumentException(
+                    "nodes (" + nodes + "), racks (" + racks + ") and vnodes (" + vnodes + ") must be at least 1");
         }
         if (sequence.isEmpty() || sequence.size() > nodes) {
             throw new IllegalArgumentException(
                     "a ring needs at least one datacenter, and a node in each; found nodes = " + nodes
                             + " and datacenters = " + sequence);
-        }
-        checkNames("racks", racks);
-    }
-
-    private static void checkNames(String kind, List<String> names) {
-        if (names.stream().filter(name -> !name.isBlank()).distinct().count() < names.size()) {
-            throw new IllegalArgumentException(kind + " need distinct, non-blank names, not " + names);
         }
     }
 
@@ -59,22 +52,20 @@ public record RingLayout(int nodes, List<String> sequence, List<String> racks, i
 
     /** Returns a layout of single-token nodes in {@code datacenter1} and {@code rack1}. */
     public static RingLayout ofNodes(int nodes) {
-        return new RingLayout(nodes, List.of("datacenter1"), List.of("rack1"), 1);
+        return new RingLayout(nodes, List.of("datacenter1"), 1, 1);
     }
 
     /** Returns this layout with other datacenters. */
     public RingLayout withDatacenters(String... names) {
-        checkNames("datacenters", List.of(names));
+        if (Stream.of(names).filter(name -> !name.isBlank()).distinct().count() < names.length) {
+            throw new IllegalArgumentException("datacenters need distinct, non-blank names, not " + List.of(names));
+        }
         return new RingLayout(nodes, List.of(names), racks, vnodes);
     }
 
     /** Returns this layout with another number of racks in each datacenter. */
     public RingLayout withRacks(int count) {
-        return new RingLayout(
-                nodes,
-                sequence,
-                IntStream.rangeClosed(1, count).mapToObj(rack -> "rack" + rack).toList(),
-                vnodes);
+        return new RingLayout(nodes, sequence, count, vnodes);
     }
 
     /** Returns this layout with another number of tokens for each node. */
@@ -85,7 +76,7 @@ public record RingLayout(int nodes, List<String> sequence, List<String> racks, i
     /** Returns the datacenter and rack of a node; the first node has the number 1. */
     public Location locationOf(int number) {
         var datacenter = datacenterOf(number);
-        return new Location(datacenter, racks.get(countIn(datacenter, number - 1) % racks.size()));
+        return new Location(datacenter, "rack" + (countIn(datacenter, number - 1) % racks + 1));
     }
 
     private String datacenterOf(int number) {

@@ -124,6 +124,6 @@ public record StatementRule(String statements, OptionalInt node, OptionalInt tim
 
     @Override
     public String toString() {
-        return effect + " for '" + statements + "'" + (node.isPresent() ? " on node " + node.getAsInt() : "");
+        return effect + " for '" + statements + "'" + (node.isPresent() ? " on n" + node.getAsInt() : "");
     }
 }

@@ -40,7 +40,7 @@ public final class TestRingBridge {
      * @param datacenters the datacenter of each node
      * @param users passwords by user name; empty to turn authentication off
      */
-    public static Object start(List<String> datacenters, List<String> racks, int vnodes, Map<String, String> users)
+    public static Object start(List<String> datacenters, int racks, int vnodes, Map<String, String> users)
             throws IOException {
         LoggerFactory.getILoggerFactory(); // SLF4J warns when a thread logs while another one initializes it
         var loading = CompletableFuture.runAsync(
@@ -117,7 +117,7 @@ public final class TestRingBridge {
         return ((EmbeddedRing) ring)
                 .recorded(statements, node).stream()
                         .map(statement -> List.<Object>of(
-                                statement.node(),
+                                "n" + statement.node(),
                                 statement.cql(),
                                 statement.level().name(),
                                 statement.serialLevel().name(),
