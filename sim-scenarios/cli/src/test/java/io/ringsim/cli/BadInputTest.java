@@ -156,7 +156,7 @@ class BadInputTest {
                 for (String change : List.of(
                         "add-datacenter --dc dc2 --count 2",
                         "remove --node " + dead,
-                        "replace --node n4 --replaced " + dead)) {
+                        "replace --node n4 --dead " + dead)) {
                     var plan = CommandResult.piped(hostile, ("plan " + change + " --format json --ring -").split(" "));
                     assertThat(plan.exitCode()).as(plan.err()).isIn(0, 1, 2);
                     plan.json()

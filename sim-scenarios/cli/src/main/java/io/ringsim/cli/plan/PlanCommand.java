@@ -132,14 +132,14 @@ public final class PlanCommand implements Callable<Integer> {
                 "The replaced node is assumed to be down unless the nodetool output shows it as up.",
                 "",
                 "Example:",
-                "  ringsim plan replace --ring examples/rings/node-down.txt --node 10.0.1.13 --replaced 10.0.1.12"
+                "  ringsim plan replace --ring examples/rings/node-down.txt --node 10.0.1.13 --dead 10.0.1.12"
             })
     static final class ReplaceCommand implements PlanOptions.ChangeFactory {
 
         @Option(names = "--node", required = true, paramLabel = "NODE", description = "The new node.")
         private String name = "";
 
-        @Option(names = "--replaced", required = true, paramLabel = "NODE", description = "The dead node to replace.")
+        @Option(names = "--dead", required = true, paramLabel = "NODE", description = "The dead node to replace.")
         private String replaced = "";
 
         @Option(
@@ -156,8 +156,7 @@ public final class PlanCommand implements Callable<Integer> {
 
         @Override
         public Change of(LoadedRing ring, Scenario base) {
-            NodeId dead =
-                    PlanOptions.requireMember(ring, "--replaced", Arguments.read("--replaced", replaced, NodeId::new));
+            NodeId dead = PlanOptions.requireMember(ring, "--dead", Arguments.read("--dead", replaced, NodeId::new));
             Location old = ring.view().location(dead);
             String datacenter = dc.isEmpty() ? old.datacenter() : datacenter(ring, "--dc", dc);
             NewNodeOptions.checkCase(

@@ -136,7 +136,7 @@ record RingSummary(
         return ring.nodes().stream()
                 .filter(loaded::isDown)
                 .findFirst()
-                .map(dead -> "ringsim plan replace " + arguments + " --node new-node --replaced "
+                .map(dead -> "ringsim plan replace " + arguments + " --node new-node --dead "
                         + ShellWord.quoted(dead.value()))
                 .orElse("ringsim plan add " + arguments + " --count 3"
                         + (ring.datacenters().size() > 1 ? " --dc " + ShellWord.quoted(replicated.get()) : ""));

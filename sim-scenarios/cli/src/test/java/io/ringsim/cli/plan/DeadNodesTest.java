@@ -110,7 +110,7 @@ class DeadNodesTest {
         String text = RING + "timeline:\n" + crashes(dead) + "  - { at: 1m, do: " + operation + ", node: " + node + ", "
                 + how + " }\n";
         var planned = switch (operation) {
-            case "replace" -> Planned.of(text, operation, "--node", node, "--replaced", "n3");
+            case "replace" -> Planned.of(text, operation, "--node", node, "--dead", "n3");
             case "move" -> Planned.of(text, operation, "--node", node, "--token", how.substring("token: ".length()));
             default -> Planned.of(text, operation, "--node", node);
         };

@@ -73,7 +73,7 @@ class OperatorPlansTest {
                 "add --rack eu-central-1a --ring @troubles/t18-join-while-another-rack-is-down.txt | will fail | Necessary replicas for strict consistency",
                 "remove --node 172.9.ABC.DEF" + ONE_DOWN
                         + " | will work, with risks | is left with 2 of its 3 replicas",
-                "replace --node n --replaced 10.198.3.62 --ring @31-scylla-down-no-underline-1.6.txt --replication SimpleStrategy:3 | will work, with risks | replace_address_first_boot=10.198.3.62",
+                "replace --node n --dead 10.198.3.62 --ring @31-scylla-down-no-underline-1.6.txt --replication SimpleStrategy:3 | will work, with risks | replace_address_first_boot=10.198.3.62",
                 "remove --node 10.9.247.32 --ring @05-two-dc-one-down-1.0.txt --replication NetworkTopologyStrategy:3 | will work, with risks | LOCAL_QUORUM in DC2 works, but",
                 "shrink --free 10GiB" + SIX + " | will fail | Not enough disk space for stream",
                 "shrink --free 80GiB" + SIX + " | will work, with risks | but a major compaction may need",
@@ -96,7 +96,7 @@ class OperatorPlansTest {
             value = {
                 "bootstrap --node cassandra12.internal.example-storage2.org --ring @11-status-r-fqdn-joining-4.0.txt | 9011 | 12",
                 "decommission --node 10.238.43.120 --ring @14-scylla-decommission-900g-1.3.txt --replication SimpleStrategy:3 | 742 |",
-                "replace --node n --replaced 172.9.ABC.DEF" + ONE_DOWN + " | 45 | 0.53",
+                "replace --node n --dead 172.9.ABC.DEF" + ONE_DOWN + " | 45 | 0.53",
                 "rebuild --node 10.8.3.21 --from us-west-2" + NEW_DC + " | 10.2 |",
                 "rebuild --node 10.8.3.21 --from us-west-2" + NEW_DC + SHOP + " | 10.2 |",
                 "rebuild --node n6 --ring @troubles/t17-bigger-datacenter.yaml | 1000 |",
@@ -127,7 +127,7 @@ class OperatorPlansTest {
 
     @Test
     void aReplacementInAnotherRackIsARisk() {
-        assertThat(plan("replace --node n --replaced 10.0.0.2 --down 10.0.0.2 --rack other" + SIX)
+        assertThat(plan("replace --node n --dead 10.0.0.2 --down 10.0.0.2 --rack other" + SIX)
                         .out())
                 .contains("without a stream", "take 10.0.0.2 out of all seed lists");
     }
@@ -187,7 +187,7 @@ class OperatorPlansTest {
     @Test
     void tabletsCannotBePlanned() {
         var ran = plan(
-                "replace --node n --replaced 172.9.ABC.DEF --with @44-describe-keyspace-tablets-scylla.txt" + ONE_DOWN);
+                "replace --node n --dead 172.9.ABC.DEF --with @44-describe-keyspace-tablets-scylla.txt" + ONE_DOWN);
 
         assertThat(ran.exitCode()).isEqualTo(2);
         assertThat(ran.err()).contains("tablets");
@@ -224,7 +224,7 @@ class OperatorPlansTest {
                 "shrink --count 2 --down 10.0.0.2" + SIX,
                 "add-datacenter --dc dc2 --rack a,b,c" + ZONES,
                 "remove-datacenter --dc us-west-2" + NEW_DC + SHOP,
-                "replace --node n --replaced 10.0.0.2 --down 10.0.0.2" + SIX
+                "replace --node n --dead 10.0.0.2 --down 10.0.0.2" + SIX
             })
     void theWrittenScenarioRunsAsPlanned(String line, @TempDir Path folder) {
         Path file = folder.resolve("plan.yaml");

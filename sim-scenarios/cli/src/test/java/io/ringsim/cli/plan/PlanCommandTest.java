@@ -190,7 +190,7 @@ class PlanCommandTest {
                         plan("bootstrap", "before", "--node", "n9", "--tokens", "5,-5", "--rack", "r9", "--no-strict"),
                         plan("decommission", "after", "--node", "127.0.9.4"),
                         plan("remove", "before", "--node", "127.0.9.1", "--down", "127.0.9.1"),
-                        plan("replace", "before", "--node", "n9", "--replaced", "127.0.9.1", "--down", "127.0.9.1"),
+                        plan("replace", "before", "--node", "n9", "--dead", "127.0.9.1", "--down", "127.0.9.1"),
                         plan("rebuild", "before", "--node", "127.0.9.1"),
                         CommandResult.with(
                                 "plan",
@@ -256,7 +256,7 @@ class PlanCommandTest {
                         plan("bootstrap", "joining", "--node", "127.0.9.4", "--num-tokens", "2"),
                         plan("decommission", "before", "--node", "127.0.9.9"),
                         plan("decommission", "joining", "--node", "127.0.9.4"),
-                        plan("replace", "before", "--node", "n9", "--replaced", "n8"),
+                        plan("replace", "before", "--node", "n9", "--dead", "n8"),
                         plan("rebuild", "before", "--node", "127.0.9.1", "--from", "dc7"),
                         plan("decommission", "before", "--node", "127.0.9.1", "--down", "127.0.9.7"),
                         plan("decommission", "before", "--node", "127.0.9.1", "--throughput", "24"),
