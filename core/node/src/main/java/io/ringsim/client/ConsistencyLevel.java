@@ -95,11 +95,13 @@ public enum ConsistencyLevel {
     }
 
     /** {@return whether only replicas in the coordinator's datacenter count toward this level} */
+    @API(status = API.Status.INTERNAL)
     public boolean isLocal() {
         return this == LOCAL_QUORUM || this == LOCAL_ONE || this == LOCAL_SERIAL;
     }
 
     /** {@return whether this level uses Paxos: {@link #SERIAL} or {@link #LOCAL_SERIAL}} */
+    @API(status = API.Status.INTERNAL)
     public boolean isSerial() {
         return this == SERIAL || this == LOCAL_SERIAL;
     }

@@ -115,6 +115,7 @@ public interface RangeStreamer {
         }
 
         /** {@return whether every session completed successfully} */
+        @API(status = API.Status.INTERNAL)
         public boolean succeeded() {
             return sessions.stream().allMatch(SessionResult::completed);
         }
@@ -164,7 +165,7 @@ public interface RangeStreamer {
             long bytesSent,
             long bytesReceived,
             int retries,
-            @API(status = API.Status.INTERNAL) List<Transfer> done) {
+            List<Transfer> done) {
         /** Creates the result with an immutable copy of the list. */
         public SessionResult {
             done = List.copyOf(done);

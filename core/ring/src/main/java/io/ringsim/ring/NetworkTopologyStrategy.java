@@ -3,6 +3,7 @@ package io.ringsim.ring;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.apiguardian.api.API;
 
 /**
  * The replication strategy with a replication factor per datacenter. Places replicas in distinct racks where possible.
@@ -36,6 +37,7 @@ public record NetworkTopologyStrategy(SortedMap<String, Integer> datacenters) im
     }
 
     @Override
+    @API(status = API.Status.INTERNAL)
     public int replicationFactor(String datacenter) {
         return datacenters.getOrDefault(datacenter, 0);
     }

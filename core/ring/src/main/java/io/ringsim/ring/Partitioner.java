@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * A function from partition keys to tokens, with arithmetic on those tokens, like Cassandra's {@code IPartitioner}.
@@ -39,6 +40,7 @@ public sealed interface Partitioner
      *
      * @param token a token of this partitioner
      */
+    @API(status = API.Status.INTERNAL)
     Optional<byte[]> keyOf(Token token);
 
     /**
@@ -50,6 +52,7 @@ public sealed interface Partitioner
     Token parse(String text);
 
     /** {@return the minimum token, at which the ring wraps around} It is lower than the token of any non-empty key. */
+    @API(status = API.Status.INTERNAL)
     Token minimum();
 
     /**
@@ -72,14 +75,17 @@ public sealed interface Partitioner
      *
      * @throws UnsupportedOperationException if this partitioner preserves key order
      */
+    @API(status = API.Status.INTERNAL)
     BigInteger width(TokenRange range);
 
     /** {@return whether tokens sort in the order of their keys} If so, distances between tokens are not meaningful. */
+    @API(status = API.Status.INTERNAL)
     default boolean preservesOrder() {
         return false;
     }
 
     /** {@return whether a token is of the type that this partitioner produces} */
+    @API(status = API.Status.INTERNAL)
     default boolean owns(Token token) {
         return token.getClass() == minimum().getClass();
     }
@@ -89,6 +95,7 @@ public sealed interface Partitioner
      *
      * @param sorted all tokens of the ring, ascending
      */
+    @API(status = API.Status.INTERNAL)
     default double[] owned(List<Token> sorted) {
         var shares = new double[sorted.size()];
         for (int i = 0; i < shares.length; i++) {
@@ -104,11 +111,13 @@ public sealed interface Partitioner
      * @param name a class name with or without its package
      * @throws IllegalArgumentException if the name is unknown; the message lists the known names
      */
+    @API(status = API.Status.INTERNAL)
     static Partitioner named(String name) {
         return Partitioners.named(name);
     }
 
     /** {@return the partitioner that produces tokens of the given token's type} */
+    @API(status = API.Status.INTERNAL)
     static Partitioner of(Token token) {
         return Stream.of(MURMUR3, RANDOM, ORDER_PRESERVING, BYTE_ORDERED)
                 .filter(partitioner -> partitioner.owns(token))
@@ -122,6 +131,7 @@ public sealed interface Partitioner
      * @return {@link #RANDOM} for non-negative integers of which any exceeds {@link Long#MAX_VALUE}, {@link #MURMUR3}
      *     for other integers, {@link #BYTE_ORDERED} for hexadecimal strings, and otherwise {@link #ORDER_PRESERVING}
      */
+    @API(status = API.Status.INTERNAL)
     static Partitioner inferredFrom(Collection<String> tokens) {
         return Partitioners.inferredFrom(tokens);
     }

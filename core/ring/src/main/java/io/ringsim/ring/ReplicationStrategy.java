@@ -7,10 +7,14 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.apiguardian.api.API;
 
 /**
  * A rule that chooses the replicas of each token, like Cassandra's {@code AbstractReplicationStrategy}. Immutable and
  * thread-safe. A custom strategy implements {@link ReplicaPlacement}.
+ *
+ * <p>{@link SimpleStrategy} and {@link NetworkTopologyStrategy} are public. Create any other strategy with
+ * {@link #of(String, SortedMap)}, and identify it by its {@link #name}.
  */
 public sealed interface ReplicationStrategy extends ReplicaPlacement
         permits SimpleStrategy,
@@ -39,11 +43,13 @@ public sealed interface ReplicationStrategy extends ReplicaPlacement
      * {@return the configured number of replicas for a ring} Differs from {@link #replicationFactor()} only for
      * {@link EverywhereStrategy}.
      */
+    @API(status = API.Status.INTERNAL)
     default int replicationFactor(TokenRing ring) {
         return replicationFactor();
     }
 
     /** {@return the replication factor of a datacenter, or the total if this strategy has no per-datacenter factors} */
+    @API(status = API.Status.INTERNAL)
     default int replicationFactor(String datacenter) {
         return replicationFactor();
     }
@@ -58,6 +64,7 @@ public sealed interface ReplicationStrategy extends ReplicaPlacement
     }
 
     /** {@return an unmodifiable map from each primary range to its replicas, sorted by the right bound of the range} */
+    @API(status = API.Status.INTERNAL)
     default SortedMap<TokenRange, List<NodeId>> replicas(TokenRing ring) {
         var all = new TreeMap<TokenRange, List<NodeId>>(Comparator.comparing(TokenRange::right));
         for (int position = 0; position < ring.size(); position++) {
@@ -71,6 +78,7 @@ public sealed interface ReplicationStrategy extends ReplicaPlacement
      *
      * @param node the node; a node outside the ring has no ranges
      */
+    @API(status = API.Status.INTERNAL)
     default List<TokenRange> rangesOf(TokenRing ring, NodeId node) {
         return IntStream.of(ring.replicas(this).positionsOf(node))
                 .mapToObj(ring::range)
@@ -97,6 +105,7 @@ public sealed interface ReplicationStrategy extends ReplicaPlacement
      * @param datacenters the names of the existing datacenters
      * @throws IllegalArgumentException if the class or a datacenter is unknown, or the options are invalid
      */
+    @API(status = API.Status.INTERNAL)
     static ReplicationStrategy of(String className, SortedMap<String, String> options, Collection<String> datacenters) {
         return ReplicationStrategies.of(className, options, datacenters);
     }

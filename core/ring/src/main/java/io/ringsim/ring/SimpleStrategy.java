@@ -1,7 +1,6 @@
 package io.ringsim.ring;
 
 import java.util.SortedMap;
-import org.apiguardian.api.API;
 
 /**
  * The replication strategy that places replicas on the token's owner and the next distinct nodes on the ring. Called
@@ -9,7 +8,6 @@ import org.apiguardian.api.API;
  *
  * @param replicationFactor the total number of replicas
  */
-@API(status = API.Status.INTERNAL)
 public record SimpleStrategy(int replicationFactor) implements ReplicationStrategy {
     /**
      * Validates the replication factor.

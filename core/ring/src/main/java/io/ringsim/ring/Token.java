@@ -7,10 +7,12 @@ import org.apiguardian.api.API;
  * A position on the ring. Each token type belongs to one {@link Partitioner}, and tokens of different types are not
  * comparable. Immutable.
  *
- * <p>Each type has a {@link #minimum()} that no key maps to. It marks the point at which the ring wraps around.
+ * <p>A token is opaque: {@link Partitioner#parse} creates one, and {@code toString} returns its text. Each type has a minimum
+ * token that no key maps to. It marks the point at which the ring wraps around.
  */
 public sealed interface Token extends Comparable<Token> {
     /** {@return the minimum token of this token's type} */
+    @API(status = API.Status.INTERNAL)
     Token minimum();
 
     /** {@return whether this token is the minimum token} */

@@ -3,6 +3,7 @@ package io.ringsim.ring;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * The token range {@code (left, right]}. If {@code left >= right}, the range wraps around the minimum token. Equal
@@ -13,11 +14,13 @@ import java.util.List;
  */
 public record TokenRange(Token left, Token right) implements Comparable<TokenRange> {
     /** {@return whether the range wraps around the minimum token} */
+    @API(status = API.Status.INTERNAL)
     public boolean isWrapAround() {
         return left.compareTo(right) >= 0;
     }
 
     /** {@return whether the range covers the whole ring} */
+    @API(status = API.Status.INTERNAL)
     public boolean isWholeRing() {
         return left.equals(right);
     }
@@ -31,6 +34,7 @@ public record TokenRange(Token left, Token right) implements Comparable<TokenRan
     }
 
     /** {@return whether this range contains all of another range} */
+    @API(status = API.Status.INTERNAL)
     public boolean contains(TokenRange that) {
         if (isWholeRing()) {
             return true;
@@ -44,6 +48,7 @@ public record TokenRange(Token left, Token right) implements Comparable<TokenRan
     }
 
     /** {@return this range, or its two parts before and after the minimum token if it extends past that token} */
+    @API(status = API.Status.INTERNAL)
     public List<TokenRange> unwrap() {
         if (!isWrapAround() || right.isMinimum()) {
             return List.of(this);
@@ -51,14 +56,10 @@ public record TokenRange(Token left, Token right) implements Comparable<TokenRan
         return List.of(new TokenRange(left, right.minimum()), new TokenRange(right.minimum(), right));
     }
 
-    /** {@return whether this range overlaps another range} */
-    public boolean intersects(TokenRange that) {
-        return !intersection(that).isEmpty();
-    }
-
     /**
      * {@return the overlap of two ranges, as zero, one or two ranges} There are two if the ranges overlap at both ends.
      */
+    @API(status = API.Status.INTERNAL)
     public List<TokenRange> intersection(TokenRange that) {
         return isWholeRing() && !that.isWholeRing() ? List.of(that) : shared(that);
     }
@@ -67,6 +68,7 @@ public record TokenRange(Token left, Token right) implements Comparable<TokenRan
      * {@return the parts of this range that are not in another range} Subtracting from the whole ring leaves at most
      * one range.
      */
+    @API(status = API.Status.INTERNAL)
     public List<TokenRange> subtract(TokenRange that) {
         if (isWholeRing() && !that.isWholeRing()) {
             return List.of(new TokenRange(/* left= */ that.right, /* right= */ that.left));
@@ -87,17 +89,13 @@ public record TokenRange(Token left, Token right) implements Comparable<TokenRan
     }
 
     /** {@return the parts of this range that are not in any of the given ranges} */
+    @API(status = API.Status.INTERNAL)
     public List<TokenRange> subtract(Collection<TokenRange> others) {
         var rest = List.of(this);
         for (var that : others) {
             rest = rest.stream().flatMap(range -> range.subtract(that).stream()).toList();
         }
         return rest;
-    }
-
-    /** {@return the ranges that a node with this range must fetch in order to hold another range} */
-    public List<TokenRange> differenceToFetch(TokenRange that) {
-        return that.subtract(this);
     }
 
     /** Returns the overlap with another range, in clockwise order from this range's left bound. */
@@ -121,6 +119,7 @@ public record TokenRange(Token left, Token right) implements Comparable<TokenRan
      *
      * @param ranges the ranges, which may overlap or wrap around
      */
+    @API(status = API.Status.INTERNAL)
     public static List<TokenRange> normalise(Collection<TokenRange> ranges) {
         var sorted = new ArrayList<TokenRange>(ranges.size() + 1);
         for (var range : ranges) {
@@ -140,6 +139,7 @@ public record TokenRange(Token left, Token right) implements Comparable<TokenRan
     }
 
     /** {@return the parts of some ranges that are in none of the others, {@linkplain #normalise normalised}} */
+    @API(status = API.Status.INTERNAL)
     public static List<TokenRange> difference(Collection<TokenRange> ranges, Collection<TokenRange> others) {
         return normalise(ranges.stream()
                 .flatMap(range -> range.subtract(others).stream())

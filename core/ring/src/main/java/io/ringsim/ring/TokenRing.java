@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -192,6 +193,7 @@ public final class TokenRing {
      *
      * @param leavers the nodes to remove; non-members are ignored
      */
+    @API(status = API.Status.INTERNAL)
     public TokenRing without(Collection<NodeId> leavers) {
         if (leavers.stream().noneMatch(this::isMember)) {
             return this;
@@ -297,6 +299,7 @@ public final class TokenRing {
      * @param token any token
      * @throws IllegalStateException if the ring is empty
      */
+    @API(status = API.Status.INTERNAL)
     public TokenRange primaryRange(Token token) {
         return range(position(token));
     }
@@ -351,12 +354,14 @@ public final class TokenRing {
 
     /** {@return the node that has exactly this token, or null if there is none} */
     @Nullable
+    @API(status = API.Status.INTERNAL)
     public NodeId holder(Token token) {
         int found = tokens.find(token);
         return found >= 0 ? nodes.get(owners[found]) : null;
     }
 
     /** {@return the number of tokens in the ring} */
+    @API(status = API.Status.INTERNAL)
     public int size() {
         return owners.length;
     }

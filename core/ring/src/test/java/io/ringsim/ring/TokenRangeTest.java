@@ -92,7 +92,6 @@ class TokenRangeTest {
                 var shared = range.intersection(other);
                 assertThat(points(shared)).as("%s and %s", range, other).isEqualTo(expected);
                 assertDisjoint(shared);
-                assertThat(range.intersects(other)).isEqualTo(!expected.isEmpty());
             }
         }
     }
@@ -107,7 +106,6 @@ class TokenRangeTest {
                         .as("%s minus %s", range, other)
                         .isEqualTo(expected);
                 assertDisjoint(range.subtract(other));
-                assertThat(other.differenceToFetch(range)).isEqualTo(range.subtract(other));
             }
         }
     }

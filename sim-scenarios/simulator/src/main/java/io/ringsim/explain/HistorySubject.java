@@ -69,7 +69,7 @@ record HistorySubject(TableId table, Optional<Key> key, TokenRange range) {
         return transfer.keyspace().equals(table.keyspace())
                 && (key.isPresent()
                         ? transfer.range().contains(token())
-                        : transfer.range().intersects(range));
+                        : !transfer.range().intersection(range).isEmpty());
     }
 
     /** Returns the location of the data in a ring. */

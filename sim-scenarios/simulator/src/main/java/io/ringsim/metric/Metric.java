@@ -56,6 +56,7 @@ public record Metric(String name, Unit unit, Direction direction, String descrip
     }
 
     /** {@return the name with the unit, as in CSV and JSON: <code>bootstrap.duration_s</code>} It is unique. */
+    @API(status = API.Status.INTERNAL)
     public String column() {
         return name + unit.suffix;
     }
@@ -65,6 +66,7 @@ public record Metric(String name, Unit unit, Direction direction, String descrip
      *
      * @param value a value in the metric's unit
      */
+    @API(status = API.Status.INTERNAL)
     public String format(double value) {
         return switch (unit) {
             case SECONDS -> time(value);

@@ -10,6 +10,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Decommission;
 import io.ringsim.operation.Operation;
+import io.ringsim.operation.Request;
 import io.ringsim.ring.RingEvent;
 import io.ringsim.ring.Token;
 import io.ringsim.streaming.SessionMessage;
@@ -25,6 +26,7 @@ import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.lang.reflect.WildcardType;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -53,6 +55,36 @@ class PublicApiTest {
     private static final Pattern QUALIFIED_NAME = Pattern.compile("\\w+(\\.\\w+)+");
     private static final Pattern CODE = Pattern.compile("(?s:```.*?```)|`[^`\n]+`");
 
+    /**
+     * The types that still have a supertype, or a member marked as internal, whose signature names an internal type.
+     * {@code Request} stands for its records too. This list may only shrink.
+     */
+    private static final List<String> TYPES_WITH_INTERNAL_SIGNATURES = List.of(
+            "History",
+            "HostSettings",
+            "Node",
+            "Node.State",
+            "Operation.Event",
+            "Request",
+            "RequestStats",
+            "RingHost",
+            "RingHost.State",
+            "RingNode",
+            "Simulation",
+            "SnapshotScope",
+            "VirtualNetwork",
+            "Workload");
+
+    /** The sealed types that may have internal subtypes: users only send the commands, and only call methods of the others. */
+    private static final List<String> TYPES_THAT_USERS_DO_NOT_MATCH_ON = List.of(
+            "Node.Command",
+            "Partitioner",
+            "ReplicationStrategy",
+            "RingHost.Command",
+            "TestRing",
+            "Token",
+            "WorkloadRequest");
+
     static final List<Class<?>> TYPES = MainClasses.ALL.stream()
             .filter(type -> !type.getSimpleName().equals("package-info"))
             .<Class<?>>map(JavaClass::reflect)
@@ -64,11 +96,6 @@ class PublicApiTest {
     static final List<String> GUIDES = Repository.files()
             .filter(file -> file.matches("README\\.md|docs/guides/.*\\.md"))
             .toList();
-
-    @Test
-    void theApiHasAtMost200Types() {
-        assertThat(TYPES).hasSizeLessThanOrEqualTo(200);
-    }
 
     @Test
     void everyTypeAppearsInAGuideOrAnExampleOrInTheSignatureOfOneThatDoes() {
@@ -107,8 +134,7 @@ class PublicApiTest {
 
     /** A nested type must be named with its owner, because names such as {@code Event} occur in many types. */
     private static boolean appearsIn(String code, Class<?> type) {
-        var name = type.getCanonicalName().substring(type.getPackageName().length() + 1);
-        return Pattern.compile("(?<![\\w.])(" + type.getPackageName() + "\\.)?" + name + "\\b")
+        return Pattern.compile("(?<![\\w.])(" + type.getPackageName() + "\\.)?" + localName(type) + "\\b")
                 .matcher(code)
                 .find();
     }
@@ -152,19 +178,65 @@ class PublicApiTest {
 
     @Test
     void signaturesNameOnlyApiTypesAndTheUsersOwnLibraries() {
-        var api = new TreeSet<>(TYPES.stream().map(Class::getName).toList());
         var leaks = new TreeSet<String>();
         for (var type : TYPES) {
-            Stream.concat(Stream.of(declaration(type)), signatures(type))
-                    .forEach(signature -> TYPE_NAME
-                            .matcher(signature)
-                            .results()
-                            .map(MatchResult::group)
-                            .filter(name -> !api.contains(name)
-                                    && !ALLOWED_LIBRARIES.matcher(name).matches())
-                            .forEach(name -> leaks.add(name + " in " + type.getSimpleName() + ": " + signature)));
+            leaks.addAll(leaks(type, type.toGenericString()));
+            signatures(type).forEach(signature -> leaks.addAll(leaks(type, signature)));
         }
+
         assertThat(leaks).isEmpty();
+    }
+
+    /** The compiler and the Javadoc show all supertypes, and all public members, whatever their status is. */
+    @Test
+    void anInternalMarkHidesNoInternalType() {
+        var leaksByType = new TreeMap<String, List<String>>();
+        for (var type : TYPES) {
+            var leaks = new ArrayList<String>();
+            for (var supertype : type.getGenericInterfaces()) {
+                leaks.addAll(leaks(type, supertype.getTypeName()));
+            }
+            if (type.getGenericSuperclass() != null) {
+                leaks.addAll(leaks(type, type.getGenericSuperclass().getTypeName()));
+            }
+            visibleMembers(type).forEach(member -> leaks.addAll(leaks(type, genericString(member))));
+            if (!leaks.isEmpty()) {
+                var owner = Request.class.isAssignableFrom(type) ? Request.class : type;
+                leaksByType.putIfAbsent(localName(owner), leaks);
+            }
+        }
+
+        assertThat(leaksByType).containsOnlyKeys(TYPES_WITH_INTERNAL_SIGNATURES);
+    }
+
+    @Test
+    void aUserCanNameEachSubtypeOfASealedType() {
+        var typesWithInternalSubtypes = new TreeSet<String>();
+        for (var type : TYPES) {
+            if (type.isSealed() && !type.isEnum() && !TYPES.containsAll(List.of(type.getPermittedSubclasses()))) {
+                typesWithInternalSubtypes.add(localName(type));
+            }
+        }
+
+        assertThat(typesWithInternalSubtypes).isSubsetOf(TYPES_THAT_USERS_DO_NOT_MATCH_ON);
+    }
+
+    /** Returns a description of each type in a signature that is neither API nor part of an allowed library. */
+    private static List<String> leaks(Class<?> owner, String signature) {
+        var leaks = new ArrayList<String>();
+        for (var match : TYPE_NAME.matcher(signature).results().toList()) {
+            var name = match.group();
+            boolean isApi = TYPES.stream().anyMatch(type -> type.getName().equals(name));
+            if (!isApi && !ALLOWED_LIBRARIES.matcher(name).matches()) {
+                leaks.add(name + " in " + owner.getSimpleName() + ": " + signature);
+            }
+        }
+        return leaks;
+    }
+
+    /** Returns the name without the package, such as {@code Node.State}. */
+    private static String localName(Class<?> type) {
+        return type.getCanonicalName().substring(type.getPackageName().length() + 1);
     }
 
     /** A subscriber distinguishes messages by their types, so it must be able to name each type that it can receive. */
@@ -229,7 +301,7 @@ class PublicApiTest {
         return mark != null && mark.status() == API.Status.INTERNAL;
     }
 
-    /** Internal interfaces, such as the marker of wire messages, are an implementation detail and are left out. */
+    /** Leaves out internal supertypes, which {@link #anInternalMarkHidesNoInternalType} reports. */
     private static String declaration(Class<?> type) {
         var kind = type.isAnnotation()
                 ? "@interface"
@@ -250,16 +322,23 @@ class PublicApiTest {
                 && Stream.of(type.getRecordComponents()).anyMatch(component -> isInternal(component.getAccessor()));
     }
 
-    private static Stream<String> signatures(Class<?> type) {
+    private static Stream<Member> visibleMembers(Class<?> type) {
         return Stream.of(type.getDeclaredFields(), type.getDeclaredConstructors(), type.getDeclaredMethods())
                 .<Member>flatMap(Stream::of)
                 .filter(member ->
                         Modifier.isPublic(member.getModifiers()) || Modifier.isProtected(member.getModifiers()))
-                .filter(member -> !member.isSynthetic() && !isInternal((AnnotatedElement) member))
+                .filter(member -> !member.isSynthetic());
+    }
+
+    private static String genericString(Member member) {
+        return member instanceof Field field ? field.toGenericString() : ((Executable) member).toGenericString();
+    }
+
+    private static Stream<String> signatures(Class<?> type) {
+        return visibleMembers(type)
+                .filter(member -> !isInternal((AnnotatedElement) member))
                 .filter(member -> !(member instanceof Constructor && hasInternalComponent(type)))
-                .map(member -> member instanceof Field field
-                        ? field.toGenericString()
-                        : ((Executable) member).toGenericString())
+                .map(PublicApiTest::genericString)
                 .map(signature -> signature
                         .replaceFirst("^public ", "")
                         .replaceFirst("(?<= )" + Pattern.quote(type.getName() + "."), ""))

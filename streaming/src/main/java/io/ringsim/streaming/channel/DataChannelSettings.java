@@ -79,17 +79,6 @@ public record DataChannelSettings(
     }
 
     /**
-     * {@return a copy that advertises the given address and port, for a host behind a proxy or NAT}
-     *
-     * @param host the host name or address that peers connect to
-     * @param forwardedPort the port that peers connect to, or 0 for the listening port
-     * @throws IllegalArgumentException if the port is outside 0 to 65535
-     */
-    public DataChannelSettings advertising(String host, int forwardedPort) {
-        return new DataChannelSettings(bind, port, host, forwardedPort, tls, handshakeTimeout, maxHandshakes);
-    }
-
-    /**
      * {@return a copy that requires mutual TLS}
      *
      * @param context the context with this host's key and the trusted certificates
@@ -97,15 +86,6 @@ public record DataChannelSettings(
     public DataChannelSettings withTls(SSLContext context) {
         return new DataChannelSettings(
                 bind, port, advertised, advertisedPort, Optional.of(context), handshakeTimeout, maxHandshakes);
-    }
-
-    /**
-     * {@return a copy with the given connect and handshake timeout}
-     *
-     * @throws IllegalArgumentException if the timeout is less than 1 ms
-     */
-    public DataChannelSettings withHandshakeTimeout(Duration changed) {
-        return new DataChannelSettings(bind, port, advertised, advertisedPort, tls, changed, maxHandshakes);
     }
 
     int connectMillis() {

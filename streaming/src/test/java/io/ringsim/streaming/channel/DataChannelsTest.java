@@ -106,7 +106,7 @@ class DataChannelsTest {
 
     @Test
     void closingFreesThePortImmediatelyAndAbortsHandshakes() throws IOException {
-        var settings = PLAIN.withHandshakeTimeout(Duration.ofHours(1));
+        var settings = plainWithTimeout(Duration.ofHours(1));
         try (var sender = DataChannels.open(PLAIN)) {
             for (int i = 0; i < 20; i++) {
                 var channels = DataChannels.open(settings);
@@ -180,7 +180,7 @@ class DataChannelsTest {
     @Test
     void garbageClosesOnlyItsOwnConnection() throws IOException {
         try (var here = DataChannels.open(PLAIN);
-                var there = DataChannels.open(PLAIN.withHandshakeTimeout(Duration.ofMinutes(1)))) {
+                var there = DataChannels.open(plainWithTimeout(Duration.ofMinutes(1)))) {
             var random = Randomness.of(5);
             for (int i = 0; i < 200; i++) {
                 var garbage = new byte[24 + random.nextInt(40)];
@@ -247,7 +247,7 @@ class DataChannelsTest {
         var stranger = keyStore("stranger");
         try (var there = DataChannels.open(PLAIN.withTls(trusting(two, one)));
                 var unknown = DataChannels.open(PLAIN.withTls(trusting(stranger, two)));
-                var plain = DataChannels.open(PLAIN.withHandshakeTimeout(Duration.ofMinutes(1)))) {
+                var plain = DataChannels.open(plainWithTimeout(Duration.ofMinutes(1)))) {
             for (var from : List.of(unknown, plain)) {
                 var arrived = new CompletableFuture<InboundChannel>();
                 var landing = there.expect(arrived::complete);
@@ -365,5 +365,10 @@ class DataChannelsTest {
                 .hasMessageContainingAll(store.toString(), "the certificate has expired");
         assertThatThrownBy(() -> Tls.ofKeyStores(store, PASSWORD, store, PASSWORD))
                 .hasMessageContaining("the certificate has expired");
+    }
+
+    private static DataChannelSettings plainWithTimeout(Duration handshakeTimeout) {
+        return new DataChannelSettings(
+                PLAIN.bind(), 0, PLAIN.advertised(), 0, PLAIN.tls(), handshakeTimeout, PLAIN.maxHandshakes());
     }
 }

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -173,7 +174,14 @@ class KilledStreamTest {
         var port = new AtomicInteger();
         try (var link = BreakingLink.open(port::get);
                 var host = host(SETTINGS.withSessionTimeout(TIMEOUT)
-                        .with(DataChannelSettings.at("127.0.0.1").advertising("127.0.0.1", link.port())))) {
+                        .with(new DataChannelSettings(
+                                "127.0.0.1",
+                                0,
+                                "127.0.0.1",
+                                link.port(),
+                                Optional.empty(),
+                                Duration.ofSeconds(10),
+                                256)))) {
             port.set(host.contentPort());
             processes.at(host.address());
             var data = trees(host, source);
