@@ -67,13 +67,11 @@ public record Alter(NodeId node, Optional<String> keyspace, int replicas, Option
     }
 
     /** {@return a copy that changes only this keyspace} */
-    @API(status = API.Status.INTERNAL)
     public Alter withKeyspace(String name) {
         return new Alter(node, Optional.of(name), replicas, datacenter);
     }
 
     /** {@return a copy that changes the replication factor only in this datacenter} */
-    @API(status = API.Status.INTERNAL)
     public Alter withDatacenter(String name) {
         return new Alter(node, keyspace, replicas, Optional.of(name));
     }
@@ -103,6 +101,9 @@ public record Alter(NodeId node, Optional<String> keyspace, int replicas, Option
     public MovementPlan movement(RingView view, List<Keyspace> keyspaces, SourceChoice choice) {
         if (!choice.alive().test(node)) {
             return Refusal.down(node);
+        }
+        if (replicas < 0) {
+            return Refusal.invalid("the replication factor must not be negative, but is " + replicas);
         }
         var changed = new ArrayList<Keyspace>();
         for (var each : chosen(keyspaces, choice.rules())) {

@@ -43,7 +43,6 @@ public record Decommission(NodeId node, boolean force) implements Request {
     }
 
     /** {@return a copy that proceeds even if fewer nodes than the replication factor would remain} */
-    @API(status = API.Status.INTERNAL)
     public Decommission withForce() {
         return new Decommission(node, true);
     }

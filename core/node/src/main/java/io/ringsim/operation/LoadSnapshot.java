@@ -43,19 +43,16 @@ public record LoadSnapshot(NodeId node, SnapshotScope scope, Optional<Path> dire
     }
 
     /** {@return a copy that loads only the tables of this keyspace} */
-    @API(status = API.Status.INTERNAL)
     public LoadSnapshot withKeyspace(String name) {
         return new LoadSnapshot(node, new SnapshotScope(scope.name(), Optional.of(name), scope.table()), directory);
     }
 
     /** {@return a copy that loads only the tables with this name, which has no keyspace prefix} */
-    @API(status = API.Status.INTERNAL)
     public LoadSnapshot withTable(String name) {
         return new LoadSnapshot(node, new SnapshotScope(scope.name(), scope.keyspace(), Optional.of(name)), directory);
     }
 
     /** {@return a copy that loads the snapshots in this directory of the node's host, instead of the node's own} */
-    @API(status = API.Status.INTERNAL)
     public LoadSnapshot withDirectory(Path path) {
         return new LoadSnapshot(node, scope, Optional.of(path));
     }

@@ -42,13 +42,11 @@ public record Rebuild(NodeId node, Optional<String> fromDatacenter, Optional<Str
     }
 
     /** {@return a copy that streams only from this datacenter} */
-    @API(status = API.Status.INTERNAL)
     public Rebuild from(String datacenter) {
         return new Rebuild(node, Optional.of(datacenter), keyspace);
     }
 
     /** {@return a copy that rebuilds only this keyspace} */
-    @API(status = API.Status.INTERNAL)
     public Rebuild withKeyspace(String name) {
         return new Rebuild(node, fromDatacenter, Optional.of(name));
     }

@@ -62,43 +62,36 @@ public record Repair(NodeId node, RepairOptions options) implements Request {
     }
 
     /** {@return a copy that repairs only these keyspaces, or all if there are none} */
-    @API(status = API.Status.INTERNAL)
     public Repair withKeyspaces(String... names) {
         return with(copy().keyspaces(List.of(names)));
     }
 
     /** {@return a copy in which only the replicas of these datacenters take part} They must include the node's. */
-    @API(status = API.Status.INTERNAL)
     public Repair withDatacenters(String... names) {
         return with(copy().datacenters(List.of(names)));
     }
 
     /** {@return a copy in which only the named replicas take part} They must include the node. */
-    @API(status = API.Status.INTERNAL)
     public Repair withHosts(String... names) {
         return with(copy().hosts(Stream.of(names).map(NodeId::new).toList()));
     }
 
     /** {@return a copy that repairs only the node's primary ranges} */
-    @API(status = API.Status.INTERNAL)
     public Repair withPrimaryRange() {
         return with(copy().isPrimaryOnly(true));
     }
 
     /** {@return a copy that repairs only this range} It must lie within one range of the node. */
-    @API(status = API.Status.INTERNAL)
     public Repair withRange(TokenRange range) {
         return with(copy().start(List.of(range.left())).end(List.of(range.right())));
     }
 
     /** {@return a copy with another number of replicas that build their Merkle trees at the same time} */
-    @API(status = API.Status.INTERNAL)
     public Repair withParallelism(Parallelism parallelism) {
         return with(copy().parallelism(parallelism));
     }
 
     /** {@return a copy that only reports mismatches, without streaming} */
-    @API(status = API.Status.INTERNAL)
     public Repair withPreview() {
         return with(copy().isPreview(true));
     }
@@ -168,6 +161,10 @@ public record Repair(NodeId node, RepairOptions options) implements Request {
             if (keyspaces.stream().noneMatch(keyspace -> keyspace.name().equals(name))) {
                 return Refusal.invalid("Keyspace " + name + " does not exist");
             }
+        }
+        var partitioner = view.ring().partitioner();
+        if (!Stream.concat(options.start().stream(), options.end().stream()).allMatch(partitioner::owns)) {
+            return Refusal.invalid("the range to repair is not a range of " + partitioner.name());
         }
         var owned = keyspaces.stream()
                 .flatMap(keyspace -> keyspace.replication().rangesOf(view.ring(), node).stream())

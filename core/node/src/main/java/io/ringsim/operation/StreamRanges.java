@@ -47,13 +47,11 @@ public record StreamRanges(NodeId node, NodeId target, String keyspace, List<Str
     }
 
     /** {@return a copy that streams only these tables, or all if there are none} */
-    @API(status = API.Status.INTERNAL)
     public StreamRanges withTables(String... names) {
         return new StreamRanges(node, target, keyspace, List.of(names), ranges);
     }
 
     /** {@return a copy that streams only these ranges, or all if the list is empty} */
-    @API(status = API.Status.INTERNAL)
     public StreamRanges withRanges(List<TokenRange> only) {
         return new StreamRanges(node, target, keyspace, tables, only);
     }

@@ -48,19 +48,16 @@ public record TakeSnapshot(NodeId node, SnapshotScope scope, Duration ttl) imple
     }
 
     /** {@return a copy that includes only the tables of this keyspace} */
-    @API(status = API.Status.INTERNAL)
     public TakeSnapshot withKeyspace(String name) {
         return new TakeSnapshot(node, new SnapshotScope(scope.name(), Optional.of(name), scope.table()), ttl);
     }
 
     /** {@return a copy that includes only the tables with this name, which has no keyspace prefix} */
-    @API(status = API.Status.INTERNAL)
     public TakeSnapshot withTable(String name) {
         return new TakeSnapshot(node, new SnapshotScope(scope.name(), scope.keyspace(), Optional.of(name)), ttl);
     }
 
     /** {@return a copy whose snapshot the node deletes after this time} Zero means never. */
-    @API(status = API.Status.INTERNAL)
     public TakeSnapshot withTtl(Duration time) {
         return new TakeSnapshot(node, scope, time);
     }

@@ -38,7 +38,6 @@ public record UnsafeRecover(NodeId node, boolean force) implements Request {
     }
 
     /** {@return a copy that confirms that the other voters will never return} */
-    @API(status = API.Status.INTERNAL)
     public UnsafeRecover withForce() {
         return new UnsafeRecover(node, true);
     }

@@ -1,5 +1,6 @@
 package io.ringsim.server;
 
+import io.ringsim.host.HostQueries;
 import io.ringsim.host.HostedNode;
 import io.ringsim.host.RingHost;
 import io.ringsim.host.local.EmbeddedRing;
@@ -171,7 +172,7 @@ final class AdminOperations {
         if (node.mode() != Mode.STARTING) {
             return !node.mode().hasLeft();
         }
-        var ring = host.ring().join();
+        var ring = HostQueries.ring(host).join();
         return ring.from().isEmpty()
                 || ring.lines().stream().anyMatch(line -> line.node().equals(node.node()));
     }
@@ -199,7 +200,7 @@ final class AdminOperations {
                     response,
                     steps -> operateInTurn(holders, steps)
                             .thenCompose(outcome -> outcome instanceof Operation.Completed
-                                    ? host.ring().thenApply(ring -> listed.outcomeOf(load, ring, steps))
+                                    ? HostQueries.ring(host).thenApply(ring -> listed.outcomeOf(load, ring, steps))
                                     : CompletableFuture.completedFuture(outcome)));
         } else {
             stream(response, steps -> operateInTurn(holders.isEmpty() ? requests : holders, steps));
@@ -211,7 +212,7 @@ final class AdminOperations {
     }
 
     private Request read(RequestForm form, NodeId node, Map<String, String> arguments) {
-        var live = host.ring().join();
+        var live = HostQueries.ring(host).join();
         var datacenters = live.lines().stream()
                 .map(line -> line.endpoint().location().datacenter())
                 .distinct()
@@ -243,7 +244,7 @@ final class AdminOperations {
             throws IOException {
         var problems = new ArrayList<String>();
         for (var node : nodes) {
-            if (host.node(node.value()).maintain(task).join() instanceof Maintenance.Failed failed) {
+            if (HostQueries.maintain(host, node, task).join() instanceof Maintenance.Failed failed) {
                 problems.add(node + ": " + failed.reason());
             }
         }

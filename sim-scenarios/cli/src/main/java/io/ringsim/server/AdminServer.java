@@ -1,6 +1,7 @@
 package io.ringsim.server;
 
 import akka.actor.typed.ActorSystem;
+import io.ringsim.host.HostQueries;
 import io.ringsim.host.HostedNode;
 import io.ringsim.host.LiveRing;
 import io.ringsim.host.Readiness;
@@ -169,7 +170,7 @@ final class AdminServer implements Closeable {
     }
 
     private LiveRing ring() {
-        return subject.host().ring().join();
+        return HostQueries.ring(subject.host()).join();
     }
 
     /** Streams node events until the client disconnects. */

@@ -1,5 +1,6 @@
 package io.ringsim.server;
 
+import io.ringsim.host.HostQueries;
 import io.ringsim.host.LiveRing;
 import io.ringsim.host.RingHost;
 import io.ringsim.node.Node;
@@ -36,7 +37,7 @@ record HostSnapshots(SortedMap<NodeId, Snapshots.Found> byNode, List<String> pro
     static HostSnapshots of(RingHost host, List<NodeId> nodes) {
         var listed = new HostSnapshots(new TreeMap<>(), new ArrayList<>());
         for (var node : nodes) {
-            var outcome = host.node(node.value()).snapshots().join();
+            var outcome = HostQueries.snapshots(host, node).join();
             if (outcome instanceof Snapshots.Found found) {
                 listed.byNode.put(node, found);
                 found.problems().forEach(problem -> listed.problems.add(node + ": " + problem));

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.datastax.oss.driver.api.core.CqlSession;
 import io.ringsim.cli.CommandResult;
 import io.ringsim.host.DataFormat;
+import io.ringsim.host.HostQueries;
 import io.ringsim.host.RingHost;
+import io.ringsim.ring.NodeId;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.storage.disk.Reserve;
 import java.io.IOException;
@@ -135,9 +137,7 @@ class DataFormatTest {
                         "INSERT INTO app.notes (id, text) VALUES (2, 'deleted')",
                         "INSERT INTO app.notes (id, text) VALUES (3, 'conditional') IF NOT EXISTS",
                         "UPDATE app.visits SET hits = hits + 2 WHERE id = 1");
-                assertThat(host.host()
-                                .node("h-1")
-                                .maintain(RingHost.MaintenanceTask.FLUSH)
+                assertThat(HostQueries.maintain(host.host(), new NodeId("h-1"), RingHost.MaintenanceTask.FLUSH)
                                 .join())
                         .isInstanceOf(Maintenance.Done.class);
                 execute(

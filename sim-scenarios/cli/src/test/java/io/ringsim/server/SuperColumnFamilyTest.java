@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.typesafe.config.ConfigFactory;
+import io.ringsim.host.HostQueries;
 import io.ringsim.host.RingHost;
 import io.ringsim.host.config.HostConfig;
+import io.ringsim.ring.NodeId;
 import io.ringsim.spi.Maintenance;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -120,9 +122,7 @@ class SuperColumnFamilyTest {
     }
 
     private static void flush(HostProcess host) {
-        assertThat(host.host()
-                        .node("127.0.0.1-1")
-                        .maintain(RingHost.MaintenanceTask.FLUSH)
+        assertThat(HostQueries.maintain(host.host(), new NodeId("127.0.0.1-1"), RingHost.MaintenanceTask.FLUSH)
                         .join())
                 .isInstanceOf(Maintenance.Done.class);
     }

@@ -7,6 +7,7 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.CqlSessionBuilder;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
 import com.typesafe.config.ConfigFactory;
+import io.ringsim.host.HostQueries;
 import io.ringsim.host.Readiness;
 import io.ringsim.host.config.HostConfig;
 import io.ringsim.runtime.OtherJvm;
@@ -76,7 +77,8 @@ public final class TestHosts {
 
         Wait.untilAsserted(
                 "the host is ready",
-                () -> assertThat(Readiness.notReadyReason(host.host().ring().join()))
+                () -> assertThat(Readiness.notReadyReason(
+                                HostQueries.ring(host.host()).join()))
                         .isEmpty());
     }
 

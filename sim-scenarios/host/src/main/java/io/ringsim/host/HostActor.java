@@ -127,7 +127,7 @@ final class HostActor extends AbstractBehavior<Command> {
     private static final Duration FLUSH_TIMEOUT = Duration.ofMinutes(1);
 
     /** Valid node names, also used for actors and directories. The final digit avoids clashes with other child actors. */
-    private static final Pattern NODE_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*\\d");
+    private static final Pattern NODE_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,126}\\d");
 
     private final HostSettings settings;
     private final ClusterLayer layer;
@@ -201,6 +201,7 @@ final class HostActor extends AbstractBehavior<Command> {
         this.wiring = new HostWiring(
                 settings, parts, layer, links, node -> absenceOf(node).withheld());
         this.nodes = new HostedNodes(starts.nodes(), supervisor.isPresent());
+        starts.interruptedReplacements().forEach(nodes::add);
         this.readiness = context.spawn(
                 ReadinessLogger.create(context.getSelf(), settings, disks, supervisor.isPresent(), layer.hosts()),
                 "readiness");
@@ -657,6 +658,8 @@ final class HostActor extends AbstractBehavior<Command> {
             return Optional.of("this host is " + phase);
         } else if (!request.tokens().stream().allMatch(partitioner::owns)) {
             return Optional.of("the tokens of " + node + " are not those of the ring's " + partitioner.name());
+        } else if (request.location().toString().chars().anyMatch(Character::isISOControl)) {
+            return Optional.of("the datacenter and rack of " + node + " must not contain tabs or line breaks");
         } else if (nodes.has(node)) {
             return Optional.empty();
         } else if (following.isPresent()) {
@@ -664,8 +667,8 @@ final class HostActor extends AbstractBehavior<Command> {
         } else if (isNameInUse(node)) {
             return Optional.of("the ring already has a node " + node + "; use another name");
         } else if (!NODE_NAME.matcher(node.value()).matches()) {
-            return Optional.of(
-                    "the name " + node + " must consist of letters, digits, '.', '_' and '-', and end in a number");
+            return Optional.of("the name " + node
+                    + " must consist of letters, digits, '.', '_' and '-', at most 128, and end in a number");
         } else if (listeners.filter(all -> !all.hasPortFor(node)).isPresent()) {
             return Optional.of("the number of " + node + " is too large for a CQL port");
         }

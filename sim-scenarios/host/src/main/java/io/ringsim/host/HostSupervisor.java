@@ -20,6 +20,7 @@ import io.ringsim.client.RequestListener;
 import io.ringsim.host.HostActor.HandOver;
 import io.ringsim.host.HostActor.Run;
 import io.ringsim.host.RingHost.Command;
+import io.ringsim.host.RingHost.CommandWithOutcome;
 import io.ringsim.host.cluster.LinesFile;
 import io.ringsim.operation.Operation;
 import io.ringsim.probe.Probe;
@@ -37,7 +38,7 @@ import java.util.stream.Stream;
  * It locks the directory, runs the {@link HostActor} and forwards its commands, restarts it when it must rejoin, and
  * drains it at the end. The {@link RingGateway} lets one supervisor start at a time.
  *
- * <p>A command that {@linkplain ExpectsOutcome expects an outcome} becomes a {@link Run}, as the call of a method does. A run
+ * <p>A {@link CommandWithOutcome} becomes a {@link Run}, as the call of a method does. A run
  * waits for the host to start, and ends when this actor stops at the latest.
  */
 final class HostSupervisor {
@@ -237,12 +238,11 @@ final class HostSupervisor {
         return inAnyState(host.setup().settings())
                 .onMessage(ViewChanged.class, changed -> next.apply(host.withView(publish(changed.view()))))
                 .onMessageEquals(Signal.SETTLED, () -> next.apply(host.settled()))
-                .onMessage(RingHost.AwaitReady.class, await -> onAwaitReady(await.replyTo()))
-                .onMessage(Run.class, run -> next.apply(host.adding(run)))
                 .onMessage(
-                        Command.class,
-                        ExpectsOutcome.class::isInstance,
-                        command -> next.apply(host.adding(runOf((ExpectsOutcome) command))))
+                        RingHost.AwaitReady.class,
+                        await -> onAwaitReady(await.replyTo(), host.view().phase()))
+                .onMessage(Run.class, run -> next.apply(host.adding(run)))
+                .onMessage(CommandWithOutcome.class, command -> next.apply(host.adding(runOf(command))))
                 .onMessage(Command.class, HostSupervisor::isForHost, command -> forward(command, host));
     }
 
@@ -348,11 +348,15 @@ final class HostSupervisor {
         return host.withWaiting(host.waiting().stream().filter(canRun.negate()));
     }
 
-    private Run runOf(ExpectsOutcome command) {
-        return new Run(replyTo -> ExpectsOutcome.withReplyTo(command, replyTo), replyingTo(command.replyTo()));
+    private Run runOf(CommandWithOutcome command) {
+        return new Run(replyTo -> OutcomeReplies.withReplyTo(command, replyTo), replyingTo(command.replyTo()));
     }
 
-    private Behavior<Command> onAwaitReady(ActorRef<? super Operation.Outcome> replyTo) {
+    private Behavior<Command> onAwaitReady(ActorRef<? super Operation.Outcome> replyTo, RingHost.Phase phase) {
+        if (phase == RingHost.Phase.DRAINING || phase == RingHost.Phase.DRAINED) {
+            replyTo.tell(new Operation.Refused("this host is " + phase));
+            return Behaviors.same();
+        }
         var operation = replyingTo(replyTo);
         Ring.get(context.getSystem())
                 .ready()
@@ -413,10 +417,10 @@ final class HostSupervisor {
         } finally {
             shutdownTasks.forEach(Cancellable::cancel);
             var reason = failure;
-            var outcome = reason.map(RingException::outcomeOf).orElse(ExpectsOutcome.HOST_STOPPED);
+            var outcome = reason.map(RingException::outcomeOf).orElse(OutcomeReplies.HOST_STOPPED);
             stopped.complete(outcome);
             early.forEach(command -> {
-                if (command instanceof ExpectsOutcome unanswered) {
+                if (command instanceof CommandWithOutcome unanswered) {
                     unanswered.replyTo().tell(outcome);
                 }
             });

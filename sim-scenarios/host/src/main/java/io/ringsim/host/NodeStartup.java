@@ -44,6 +44,7 @@ final class NodeStartup {
     private final Randomness random;
 
     private final SortedMap<NodeId, JoinRequest> added = new TreeMap<>();
+    private final List<NodeId> interruptedReplacements = new ArrayList<>();
 
     NodeStartup(HostSettings settings, HostDisks disks, ActorSystem<?> system) throws IOException {
         this.disks = disks;
@@ -57,6 +58,9 @@ final class NodeStartup {
                     .stage();
             if (stage == NodeRecord.Stage.IN_PROGRESS || stage == NodeRecord.Stage.COMPLETED) {
                 added.put(node.node(), withTokens(node));
+            }
+            if (stage == NodeRecord.Stage.IN_PROGRESS && node instanceof Replace) {
+                interruptedReplacements.add(node.node());
             }
         }
     }
@@ -73,6 +77,14 @@ final class NodeStartup {
             throw new DataFormat.Unsupported(settings.directory().resolve(ADDED)
                     + " is malformed; restore it from a backup, or delete it if no node was added to the running host");
         }
+    }
+
+    /**
+     * Returns the added nodes that were replacing a member when the host stopped. They wait for the request to be repeated: the
+     * member may be back, and must not be replaced at its next outage.
+     */
+    List<NodeId> interruptedReplacements() {
+        return List.copyOf(interruptedReplacements);
     }
 
     /** Returns the configured nodes, followed by the added ones. */

@@ -31,7 +31,7 @@ final class OperationTracker {
      * A node may refuse an operation only because it has not heard yet that the previous one has completed. A refusal changes
      * nothing, so the operation is repeated for longer than a state needs to spread.
      */
-    private static final int ATTEMPTS_MAX = 10;
+    private static final Duration RETRY_PERIOD = Duration.ofSeconds(3);
 
     private static final Duration RETRY_DELAY = Duration.ofMillis(300);
 
@@ -41,6 +41,7 @@ final class OperationTracker {
     private final RingOperation operation;
     private final boolean isEmbedded;
     private final Clock clock;
+    private final Duration retryDeadline;
 
     private OperationTracker(
             ActorContext<Command> context, ActorRef<RingHost.Command> host, HostActor.Run run, boolean isEmbedded) {
@@ -50,6 +51,7 @@ final class OperationTracker {
         this.operation = run.operation();
         this.isEmbedded = isEmbedded;
         this.clock = Clock.of(context.getSystem());
+        this.retryDeadline = clock.now().plus(RETRY_PERIOD);
     }
 
     /**
@@ -62,22 +64,22 @@ final class OperationTracker {
         return Behaviors.setup(context -> {
             context.watchWith(host, Signal.HOST_STOPPED);
             host.tell(new RingHost.Watch(context.messageAdapter(Node.Event.class, NodeEvent::new)));
-            return new OperationTracker(context, host, run, isEmbedded).send(OperationProgress.NONE, 1);
+            return new OperationTracker(context, host, run, isEmbedded).send(OperationProgress.NONE);
         });
     }
 
-    private Behavior<Command> send(OperationProgress progress, int attempt) {
+    private Behavior<Command> send(OperationProgress progress) {
         host.tell(command);
-        return running(progress, attempt);
+        return running(progress);
     }
 
     /** Waits for the outcome, or for the time of the next attempt. */
-    private Behavior<Command> running(OperationProgress progress, int attempt) {
+    private Behavior<Command> running(OperationProgress progress) {
         return Behaviors.receive(Command.class)
-                .onMessage(NodeEvent.class, seen -> running(onEvent(seen.event(), progress), attempt))
-                .onMessage(Ended.class, ended -> onOutcome(ended.outcome(), progress, attempt))
-                .onMessageEquals(Signal.RETRY, () -> send(progress, attempt + 1))
-                .onMessageEquals(Signal.HOST_STOPPED, () -> end(ExpectsOutcome.HOST_STOPPED, progress))
+                .onMessage(NodeEvent.class, seen -> running(onEvent(seen.event(), progress)))
+                .onMessage(Ended.class, ended -> onOutcome(ended.outcome(), progress))
+                .onMessageEquals(Signal.RETRY, () -> send(progress))
+                .onMessageEquals(Signal.HOST_STOPPED, () -> end(OutcomeReplies.HOST_STOPPED, progress))
                 .build();
     }
 
@@ -120,8 +122,8 @@ final class OperationTracker {
         return command instanceof RingHost.Leave && request instanceof Decommission;
     }
 
-    private Behavior<Command> onOutcome(Operation.Outcome outcome, OperationProgress progress, int attempt) {
-        if (isEmbedded && outcome instanceof Operation.Refused && attempt < ATTEMPTS_MAX) {
+    private Behavior<Command> onOutcome(Operation.Outcome outcome, OperationProgress progress) {
+        if (isEmbedded && outcome instanceof Operation.Refused && clock.now().compareTo(retryDeadline) < 0) {
             context.scheduleOnce(RETRY_DELAY, context.getSelf(), Signal.RETRY);
             return Behaviors.same();
         }

@@ -82,7 +82,7 @@ public final class Ring implements Extension {
         this.timestamps = new TimestampGenerator(system, "extension");
         var timeout = system.settings().config().getDuration("ringsim.host.request-timeout");
         this.gateway = system.systemActorOf(RingGateway.create(timeout, outlet), "ringsim-gateway", Props.empty());
-        ExpectsOutcome.replyToDeadLetters(system);
+        OutcomeReplies.replyToDeadLetters(system);
         MemberShutdown.addTasks(system, gateway, outlet);
     }
 

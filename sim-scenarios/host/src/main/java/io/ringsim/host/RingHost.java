@@ -25,6 +25,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -53,36 +54,36 @@ import org.apiguardian.api.API;
  * nodes of this host are the whole ring. A host never joins, leaves or terminates the actor system.
  *
  * <p>The nested records are the messages of the host's {@linkplain #ref actor}, and the methods send them. They are immutable, and
- * are not serializable: send them within the actor system. {@link Operate} runs every operation.
- *
- * <p>A command whose reply is an {@link Operation.Outcome} waits for the host to start, and receives exactly one reply. That is
- * {@code Failed} if the host stops first, or has stopped. Commands run concurrently, so wait for one outcome before you send a
- * command that depends on it. A refusal is final after three seconds, in which the node learns the result of an earlier operation.
+ * are not serializable: send them within the actor system. {@link Operate} runs every operation; see {@link CommandWithOutcome}.
  */
 public final class RingHost {
     /** The messages that a host accepts. */
     public sealed interface Command
-            permits GetState,
-                    AwaitReady,
+            permits CommandWithOutcome,
+                    GetState,
                     FindNode,
                     AwaitNode,
-                    BootstrapNode,
-                    StopNode,
-                    CrashNode,
-                    StartNode,
-                    CancelJoin,
                     ResumeJoin,
-                    Operate,
-                    ForceRemoval,
                     Leave,
-                    Init,
                     Maintain,
                     ListSnapshots,
                     Watch,
                     WatchSessions,
-                    Drain,
                     HostActor.Internal,
                     HostSupervisor.Control {}
+
+    /**
+     * A command that waits for the host to start, and receives exactly one reply. That is {@code Failed} if the host stops first,
+     * or has stopped. The host repeats a refused command for three seconds, because a node may not know yet that an earlier
+     * operation has completed. Commands run concurrently, so wait for one outcome before you send a command that depends on it.
+     *
+     * <p>Two cases have no reply: the actor system has terminated, or a backoff supervisor is stopped while it holds the command for
+     * the next incarnation of the host. Watch the host's actor to detect them.
+     */
+    public sealed interface CommandWithOutcome extends Command {
+        /** {@return the actor that receives the outcome} */
+        ActorRef<? super Operation.Outcome> replyTo();
+    }
 
     /** Requests a snapshot of the host and its nodes. */
     public record GetState(ActorRef<? super State> replyTo) implements Command {}
@@ -90,9 +91,10 @@ public final class RingHost {
     /**
      * Waits until the host is ready, as {@link Ring#ready} does. There is no timeout.
      *
-     * @param replyTo receives {@code Completed}; or {@code Failed} with the reason, if the host cannot start or stops
+     * @param replyTo receives {@code Completed}; or {@code Failed} with the reason, if the host cannot start or stops; or
+     *     {@code Refused} if it has been drained
      */
-    public record AwaitReady(ActorRef<? super Operation.Outcome> replyTo) implements Command, ExpectsOutcome {}
+    public record AwaitReady(ActorRef<? super Operation.Outcome> replyTo) implements CommandWithOutcome {}
 
     /**
      * Requests the actor and the CQL address of a node of this host. Does not wait for the host to start: see {@link AwaitReady}.
@@ -124,7 +126,7 @@ public final class RingHost {
     @API(status = API.Status.INTERNAL)
     public record BootstrapNode(
             NodeId node, Location location, List<Token> tokens, ActorRef<? super Operation.Outcome> replyTo)
-            implements Command, ExpectsOutcome {
+            implements CommandWithOutcome {
         Operate operate() {
             return new Operate(new Bootstrap(node, location, tokens), replyTo);
         }
@@ -137,8 +139,7 @@ public final class RingHost {
      * @param replyTo receives the outcome when the node has stopped. It is {@code Failed} if the flush failed or took
      *     more than a minute; the node stops in either case
      */
-    public record StopNode(NodeId node, ActorRef<? super Operation.Outcome> replyTo)
-            implements Command, ExpectsOutcome {
+    public record StopNode(NodeId node, ActorRef<? super Operation.Outcome> replyTo) implements CommandWithOutcome {
         @API(status = API.Status.INTERNAL)
         public StopNode {}
 
@@ -155,8 +156,7 @@ public final class RingHost {
      * @param node a running node of this host
      * @param replyTo receives the outcome when the node has stopped
      */
-    public record CrashNode(NodeId node, ActorRef<? super Operation.Outcome> replyTo)
-            implements Command, ExpectsOutcome {
+    public record CrashNode(NodeId node, ActorRef<? super Operation.Outcome> replyTo) implements CommandWithOutcome {
         @API(status = API.Status.INTERNAL)
         public CrashNode {}
 
@@ -173,8 +173,7 @@ public final class RingHost {
      * @param replyTo receives {@code Completed} when the node is a member and its CQL server, if any, is listening; {@code Failed} if
      *     it has left the ring, cannot join or cannot listen; or {@code Refused} if it is running
      */
-    public record StartNode(NodeId node, ActorRef<? super Operation.Outcome> replyTo)
-            implements Command, ExpectsOutcome {
+    public record StartNode(NodeId node, ActorRef<? super Operation.Outcome> replyTo) implements CommandWithOutcome {
         @API(status = API.Status.INTERNAL)
         public StartNode {}
 
@@ -192,8 +191,7 @@ public final class RingHost {
      * @param node a running node of this host
      * @param replyTo receives {@code Completed}, or {@code Refused} if the node is not joining
      */
-    public record CancelJoin(NodeId node, ActorRef<? super Operation.Outcome> replyTo)
-            implements Command, ExpectsOutcome {
+    public record CancelJoin(NodeId node, ActorRef<? super Operation.Outcome> replyTo) implements CommandWithOutcome {
         @API(status = API.Status.INTERNAL)
         public CancelJoin {}
 
@@ -224,8 +222,13 @@ public final class RingHost {
      *
      * @param replyTo receives exactly one outcome: when the operation ends, or when its node or the host stops
      */
-    public record Operate(Request request, ActorRef<? super Operation.Outcome> replyTo)
-            implements Command, ExpectsOutcome {}
+    public record Operate(Request request, ActorRef<? super Operation.Outcome> replyTo) implements CommandWithOutcome {
+        /** Rejects null, which would otherwise fail the host. */
+        public Operate {
+            Objects.requireNonNull(request, "request");
+            Objects.requireNonNull(replyTo, "replyTo");
+        }
+    }
 
     /**
      * Completes the removals that this host's nodes coordinate, without waiting for their streams ({@code nodetool
@@ -233,7 +236,7 @@ public final class RingHost {
      *
      * @param replyTo receives {@code Completed}, or {@code Refused} if no removal is in progress
      */
-    public record ForceRemoval(ActorRef<? super Operation.Outcome> replyTo) implements Command, ExpectsOutcome {}
+    public record ForceRemoval(ActorRef<? super Operation.Outcome> replyTo) implements CommandWithOutcome {}
 
     /**
      * Decommissions all nodes of the host, one at a time. Rejected unless all of them can leave. The host actor keeps
@@ -251,7 +254,7 @@ public final class RingHost {
      * @param replyTo receives {@code Completed} once the ring is founded; {@code Refused} if this host knows of an
      *     existing ring; or {@code Failed} if a founder did not respond
      */
-    public record Init(ActorRef<? super Operation.Outcome> replyTo) implements Command, ExpectsOutcome {}
+    public record Init(ActorRef<? super Operation.Outcome> replyTo) implements CommandWithOutcome {}
 
     /**
      * Flushes or compacts the store of a node.
@@ -298,7 +301,7 @@ public final class RingHost {
      * @param replyTo receives the outcome when all nodes have stopped. It is {@code Failed} if a node could not flush, whose writes
      *     then remain in its commit log
      */
-    public record Drain(ActorRef<? super Operation.Outcome> replyTo) implements Command, ExpectsOutcome {}
+    public record Drain(ActorRef<? super Operation.Outcome> replyTo) implements CommandWithOutcome {}
 
     /**
      * The reply to {@link FindNode}.
@@ -350,7 +353,7 @@ public final class RingHost {
     static final Duration NO_TIMEOUT = Duration.ofDays(30);
 
     private static final Duration STATE_TIMEOUT = Duration.ofSeconds(30);
-    private static final Duration MONITORING_TIMEOUT = Duration.ofSeconds(5);
+    static final Duration MONITORING_TIMEOUT = Duration.ofSeconds(5);
 
     private final ActorSystem<?> system;
     private final HostSettings settings;
@@ -456,25 +459,6 @@ public final class RingHost {
         return ask(GetState::new, STATE_TIMEOUT);
     }
 
-    /** {@return the ring as this host sees it} The future fails if the host or its node does not respond within five seconds. */
-    @API(status = API.Status.INTERNAL)
-    public CompletableFuture<LiveRing> ring() {
-        return this.<State>ask(GetState::new, MONITORING_TIMEOUT)
-                .thenCompose(state -> LiveRing.source(state)
-                        .map(this::stateOf)
-                        .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()))
-                        .thenApply(node -> new LiveRing(settings.ring().partitioner(), state, node)));
-    }
-
-    private CompletableFuture<Optional<Node.State>> stateOf(NodeId node) {
-        return this.<Found>ask(replyTo -> new FindNode(node, replyTo), MONITORING_TIMEOUT)
-                .thenCompose(found -> found.node()
-                        .map(running -> this.<Node.Command, Node.State>ask(
-                                        running, Node.GetState::new, MONITORING_TIMEOUT)
-                                .thenApply(Optional::of))
-                        .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())));
-    }
-
     /** {@return the host's nodes, in name order} The future fails if the host does not respond within five seconds. */
     @API(status = API.Status.INTERNAL)
     public CompletableFuture<List<HostedNode>> hostedNodes() {
@@ -499,7 +483,7 @@ public final class RingHost {
                 : ask(actor.get(), command, timeout);
     }
 
-    private <C, R> CompletableFuture<R> ask(ActorRef<C> target, Function<ActorRef<R>, C> message, Duration timeout) {
+    <C, R> CompletableFuture<R> ask(ActorRef<C> target, Function<ActorRef<R>, C> message, Duration timeout) {
         try {
             return Stages.direct(AskPattern.<C, R>ask(target, message::apply, timeout, system.scheduler()))
                     .toCompletableFuture();
@@ -586,6 +570,10 @@ public final class RingHost {
      */
     public CompletionStage<Done> whenTerminated() {
         return terminated.copy();
+    }
+
+    HostSettings settings() {
+        return settings;
     }
 
     boolean isActive() {

@@ -11,12 +11,9 @@ import io.ringsim.operation.RepairOptions;
 import io.ringsim.operation.SnapshotScope;
 import io.ringsim.operation.TakeSnapshot;
 import io.ringsim.ring.NodeId;
-import io.ringsim.spi.Maintenance;
-import io.ringsim.spi.Snapshots;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.apiguardian.api.API;
 
 /**
@@ -141,17 +138,5 @@ public final class RingNode {
     /** Starts a node that was stopped or has failed, with its data. */
     public RingOperation start() {
         return host.run(replyTo -> new RingHost.StartNode(node, replyTo));
-    }
-
-    /** Flushes or compacts the node's store. There is no timeout. */
-    @API(status = API.Status.INTERNAL)
-    public CompletableFuture<Maintenance.Result> maintain(RingHost.MaintenanceTask task) {
-        return host.ask(replyTo -> new RingHost.Maintain(node, task, replyTo), RingHost.NO_TIMEOUT);
-    }
-
-    /** Lists the node's snapshots. There is no timeout. */
-    @API(status = API.Status.INTERNAL)
-    public CompletableFuture<Snapshots.SearchOutcome> snapshots() {
-        return host.ask(replyTo -> new RingHost.ListSnapshots(node, replyTo), RingHost.NO_TIMEOUT);
     }
 }

@@ -14,19 +14,23 @@ import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
+import io.ringsim.operation.Alter;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Cleanup;
 import io.ringsim.operation.Decommission;
 import io.ringsim.operation.Join;
+import io.ringsim.operation.Move;
 import io.ringsim.operation.Operation.Completed;
 import io.ringsim.operation.Operation.Failed;
 import io.ringsim.operation.Operation.Outcome;
 import io.ringsim.operation.Operation.Refused;
+import io.ringsim.operation.Repair;
 import io.ringsim.operation.Replace;
 import io.ringsim.operation.Request;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
+import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.TokenRing;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -115,7 +119,7 @@ class HostMessagesTest {
 
     @Tag("full")
     @Test
-    void aReplacementIsStillAReplacementAfterARestartOfItsHost() {
+    void anInterruptedReplacementWaitsForItsRequestAfterARestartOfItsHost() {
         writeRows();
         var tokens = ring().tokensOf(THIRD);
         members.await(send(replyTo -> new RingHost.CrashNode("shop-3", replyTo)));
@@ -125,10 +129,12 @@ class HostMessagesTest {
         assertThat(members.await(replacement)).isInstanceOf(Failed.class);
 
         host = spawn(RingHost.create(HostSettings.create(system)));
-        members.runFor(1);
+        assertThat(members.await(send(RingHost.AwaitReady::new))).isInstanceOf(Completed.class);
         members.await(send(replyTo -> new RingHost.CrashNode("shop-3", replyTo)));
-        members.runFor(300);
+        members.runFor(120);
+        assertThat(ring().nodes()).hasSize(3).contains(THIRD);
 
+        assertThat(run(Replace.of("shop-6", "shop-3", HERE))).isInstanceOf(Completed.class);
         assertThat(ring().tokensOf(new NodeId("shop-6"))).isEqualTo(tokens);
     }
 
@@ -143,11 +149,26 @@ class HostMessagesTest {
     }
 
     @Test
-    void tokensOfAnotherPartitionerCreateNoNode() {
-        var tokens = List.of(Partitioner.BYTE_ORDERED.parse("ab"));
+    void anInvalidRequestIsRefusedAndCreatesNoNode() {
+        var token = Partitioner.BYTE_ORDERED.parse("ab");
+        var requests = List.of(
+                Bootstrap.of("shop-4", HERE, List.of(token)),
+                Bootstrap.of("shop-4", new Location("dc1", "r1\n"), 4),
+                Join.of("x".repeat(300) + "-1", HERE, 4),
+                Move.of("shop-1", token),
+                Repair.of("shop-1").withRange(new TokenRange(token, Partitioner.BYTE_ORDERED.parse("cd"))),
+                Alter.of("shop-1", -1));
 
-        assertThat(run(Bootstrap.of("shop-4", HERE, tokens)).reason()).contains("not those of the ring's");
+        assertThat(requests).allSatisfy(request -> assertThat(run(request)).isInstanceOf(Refused.class));
         assertThat(state().nodes()).hasSize(3);
+    }
+
+    @Test
+    void aDrainedHostRefusesToWaitForItsReadiness() {
+        members.await(send(RingHost.AwaitReady::new));
+        assertThat(members.await(send(RingHost.Drain::new))).isInstanceOf(Completed.class);
+
+        assertThat(members.await(send(RingHost.AwaitReady::new))).isInstanceOf(Refused.class);
     }
 
     @Tag("full")
@@ -172,8 +193,8 @@ class HostMessagesTest {
 
         host.stop();
 
-        assertThat(members.await(ready)).isEqualTo(ExpectsOutcome.HOST_STOPPED);
-        assertThat(members.await(cleanup)).isEqualTo(ExpectsOutcome.HOST_STOPPED);
+        assertThat(members.await(ready)).isEqualTo(OutcomeReplies.HOST_STOPPED);
+        assertThat(members.await(cleanup)).isEqualTo(OutcomeReplies.HOST_STOPPED);
     }
 
     @Test
@@ -192,7 +213,7 @@ class HostMessagesTest {
                 RingHost.Init::new,
                 RingHost.Drain::new);
         for (var command : commands) {
-            assertThat(members.await(send(command))).isEqualTo(ExpectsOutcome.HOST_STOPPED);
+            assertThat(members.await(send(command))).isEqualTo(OutcomeReplies.HOST_STOPPED);
         }
     }
 

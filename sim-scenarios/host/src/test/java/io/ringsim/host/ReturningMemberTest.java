@@ -79,7 +79,7 @@ class ReturningMemberTest {
         members.await(Members.orders(systems.get(0)).put("missed", "tea"));
         members.runFor(90);
         for (var task : RingHost.MaintenanceTask.values()) {
-            List.of(0, 1).forEach(index -> members.await(node(index).maintain(task)));
+            List.of(0, 1).forEach(index -> members.await(HostQueries.maintain(host(index), id(index), task)));
         }
     }
 

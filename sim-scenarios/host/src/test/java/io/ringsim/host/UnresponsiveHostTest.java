@@ -25,7 +25,8 @@ class UnresponsiveHostTest {
                     Path.of("unused"));
             var host = RingHost.ofGuardian(
                     simulation.start("hung", Behaviors.<RingHost.Command>ignore()), settings, () -> {});
-            List<CompletableFuture<?>> queries = List.of(host.ring(), host.hostedNodes(), host.forceRemoval());
+            List<CompletableFuture<?>> queries =
+                    List.of(HostQueries.ring(host), host.hostedNodes(), host.forceRemoval());
 
             simulation.runFor(Duration.ofSeconds(4));
             assertThat(queries).noneMatch(CompletableFuture::isDone);

@@ -67,9 +67,7 @@ class PublicApiTest {
             "Operation.Event",
             "Request",
             "RequestStats",
-            "RingHost",
             "RingHost.State",
-            "RingNode",
             "Simulation",
             "SnapshotScope",
             "VirtualNetwork",
@@ -81,6 +79,7 @@ class PublicApiTest {
             "Partitioner",
             "ReplicationStrategy",
             "RingHost.Command",
+            "RingHost.CommandWithOutcome",
             "TestRing",
             "Token",
             "WorkloadRequest");

@@ -24,6 +24,10 @@ final class TokenMovePlanner {
         if (!choice.alive().test(node)) {
             return Refusal.down(node);
         }
+        if (!ring.partitioner().owns(token)) {
+            return Refusal.invalid(
+                    token + " is not a token of " + ring.partitioner().name());
+        }
         var owner = ring.holder(token);
         if (owner != null) {
             return new Refusal(Refusal.Kind.TOKEN_TAKEN, "target token " + token + " is already owned by " + owner);

@@ -35,6 +35,7 @@ import io.ringsim.host.DataFormat;
 import io.ringsim.host.DirectoryIdentities;
 import io.ringsim.host.HostDirectory;
 import io.ringsim.host.HostDisks;
+import io.ringsim.host.HostQueries;
 import io.ringsim.host.HostSettings;
 import io.ringsim.host.HostedNode;
 import io.ringsim.host.Profile;
@@ -845,7 +846,7 @@ public final class EmbeddedRing implements AutoCloseable {
 
     private void maintain(RingHost.MaintenanceTask task) {
         for (var node : running.keySet()) {
-            if (join(host.node(node.value()).maintain(task)) instanceof Maintenance.Failed failed) {
+            if (join(HostQueries.maintain(host, node, task)) instanceof Maintenance.Failed failed) {
                 throw new IllegalStateException(
                         node + " cannot " + task.name().toLowerCase(Locale.ROOT) + ": " + failed.reason());
             }

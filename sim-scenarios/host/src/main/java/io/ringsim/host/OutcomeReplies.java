@@ -7,17 +7,18 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
+import io.ringsim.host.RingHost.CommandWithOutcome;
 import io.ringsim.operation.Operation;
 import java.util.List;
 
-/** A command of a host that receives exactly one outcome, even if the host stops before it has processed the command. */
-interface ExpectsOutcome {
-    Operation.Outcome HOST_STOPPED = new Operation.Failed("the host has stopped", List.of());
+/** The rules by which each {@link CommandWithOutcome} receives its reply. */
+final class OutcomeReplies {
+    static final Operation.Outcome HOST_STOPPED = new Operation.Failed("the host has stopped", List.of());
 
-    ActorRef<? super Operation.Outcome> replyTo();
+    private OutcomeReplies() {}
 
     /** Returns the command for the {@link HostActor}, with another reply address. */
-    static RingHost.Command withReplyTo(ExpectsOutcome command, ActorRef<Operation.Outcome> replyTo) {
+    static RingHost.Command withReplyTo(CommandWithOutcome command, ActorRef<Operation.Outcome> replyTo) {
         if (command instanceof RingHost.Operate operate) {
             return new RingHost.Operate(operate.request(), replyTo);
         } else if (command instanceof RingHost.BootstrapNode bootstrap) {
@@ -43,7 +44,7 @@ interface ExpectsOutcome {
     /** Starts an actor that replies to the commands that were in the mailbox of a host when it stopped, or were sent to it later. */
     static void replyToDeadLetters(ActorSystem<?> system) {
         Behavior<DeadLetter> behavior = Behaviors.receiveMessage(letter -> {
-            if (letter.message() instanceof ExpectsOutcome command) {
+            if (letter.message() instanceof CommandWithOutcome command) {
                 command.replyTo().tell(HOST_STOPPED);
             }
             return Behaviors.same();
