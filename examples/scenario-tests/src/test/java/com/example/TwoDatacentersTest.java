@@ -27,7 +27,7 @@ class TwoDatacentersTest {
         joining.awaitPercent(50);
 
         node.crash();
-        assertThat(joining.awaitFailure()).contains("n9 crashed");
+        assertThat(joining.awaitFailure().reason()).contains("n9 crashed");
         ring.runFor(ofMinutes(3));
         node.start();
         node.resumeOperation().await();

@@ -5,6 +5,7 @@ import io.ringsim.input.Suggestion;
 import io.ringsim.input.Units;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
+import io.ringsim.ring.TokenRange;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -23,7 +24,13 @@ public record FormValues(Partitioner partitioner, List<String> datacenters, List
      * @throws MalformedTextException if the value is invalid
      */
     public String validate(RequestForm.Field field, String text) {
-        return switch (field.kind()) {
+        return field.items(text).stream()
+                .map(item -> validate(field.kind(), item))
+                .collect(Collectors.joining(","));
+    }
+
+    private String validate(RequestForm.Kind kind, String text) {
+        return switch (kind) {
             case FLAG -> requireOneOf("neither true nor false", text, List.of("true", "false"));
             case TOKEN -> {
                 partitioner.parse(text);
@@ -41,7 +48,20 @@ public record FormValues(Partitioner partitioner, List<String> datacenters, List
             case NODES -> text;
             case NAME -> requireName(text);
             case TIME -> Units.formatDuration(Units.time(text));
+            case RANGE -> format(parseRange(text, partitioner));
         };
+    }
+
+    static TokenRange parseRange(String text, Partitioner partitioner) {
+        var tokens = text.split("\\.\\.", -1);
+        if (tokens.length != 2) {
+            throw new MalformedTextException("'" + text + "' is not a range", "use START..END, such as 0..42");
+        }
+        return new TokenRange(partitioner.parse(tokens[0]), partitioner.parse(tokens[1]));
+    }
+
+    static String format(TokenRange range) {
+        return range.left() + ".." + range.right();
     }
 
     private static String requireOneOf(String otherwise, String text, List<String> known) {

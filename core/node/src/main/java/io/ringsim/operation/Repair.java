@@ -32,8 +32,8 @@ public record Repair(NodeId node, RepairOptions options) implements Request {
             OperationKind.REPAIR,
             "Compares the node's ranges with their other replicas and streams the differences.",
             List.of(
-                    Field.optional("keyspace", Kind.KEYSPACE, "repair only this keyspace", "shop"),
-                    Field.optional("dc", Kind.DATACENTER, "repair only replicas in this datacenter", "dc1"),
+                    Field.list("keyspace", Kind.KEYSPACE, "repair only this keyspace", "shop"),
+                    Field.list("dc", Kind.DATACENTER, "repair only replicas in this datacenter", "dc1"),
                     Field.flag("primary_range", "repair only the node's primary ranges"),
                     Field.flag("sequential", "validate one replica at a time"),
                     Field.flag("dc_parallel", "validate one replica per datacenter at a time"),
@@ -107,8 +107,8 @@ public record Repair(NodeId node, RepairOptions options) implements Request {
         return new Repair(
                 values.node(),
                 new RepairOptions(
-                        values.text("keyspace").stream().toList(),
-                        values.text("dc").stream().toList(),
+                        values.list("keyspace"),
+                        values.list("dc"),
                         values.flag("primary_range"),
                         parallelism,
                         values.flag("preview"),

@@ -40,27 +40,40 @@ public record RequestForm(
         /** The name of a snapshot, or of a keyspace or table that need not exist. */
         NAME,
         /** A duration with a unit. */
-        TIME
+        TIME,
+        /** The start and the end token of a range, as in {@code 0..42}. */
+        RANGE
     }
 
     /**
      * One option of an operation.
      *
      * @param name the key in scenario files, such as {@code primary_range}
+     * @param isList whether the value can have several items, separated by commas
      * @param description the help text, without a final period
      * @param example a valid example value
      */
-    public record Field(String name, Kind kind, boolean isRequired, String description, String example) {
+    public record Field(
+            String name, Kind kind, boolean isRequired, boolean isList, String description, String example) {
         static Field flag(String name, String description) {
-            return new Field(name, Kind.FLAG, false, description, "true");
+            return new Field(name, Kind.FLAG, false, false, description, "true");
         }
 
         static Field optional(String name, Kind kind, String description, String example) {
-            return new Field(name, kind, false, description, example);
+            return new Field(name, kind, false, false, description, example);
         }
 
         static Field required(String name, Kind kind, String description, String example) {
-            return new Field(name, kind, true, description, example);
+            return new Field(name, kind, true, false, description, example);
+        }
+
+        static Field list(String name, Kind kind, String description, String example) {
+            return new Field(name, kind, false, true, description, example);
+        }
+
+        /** Returns the items of a value, of which only a list has several. */
+        public List<String> items(String text) {
+            return isList ? split(text) : List.of(text);
         }
 
         /** Returns the name as a command-line option, such as {@code --primary-range}. */
@@ -87,11 +100,12 @@ public record RequestForm(
             return Optional.ofNullable(values.get(field));
         }
 
+        List<String> list(String field) {
+            return text(field).map(RequestForm::split).orElse(List.of());
+        }
+
         List<NodeId> nodes(String field) {
-            return text(field).stream()
-                    .flatMap(names -> Arrays.stream(names.split(",", -1)))
-                    .map(name -> new NodeId(name.strip()))
-                    .toList();
+            return list(field).stream().map(NodeId::new).toList();
         }
 
         /** Returns the option's token as a single element, or an empty list if the option was omitted. */
@@ -112,6 +126,10 @@ public record RequestForm(
 
     public RequestForm {
         fields = List.copyOf(fields);
+    }
+
+    private static List<String> split(String items) {
+        return Arrays.stream(items.split(",", -1)).map(String::strip).toList();
     }
 
     /** Creates the form of an operation that the target node runs itself. */

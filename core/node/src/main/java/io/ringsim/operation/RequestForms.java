@@ -13,6 +13,7 @@ public final class RequestForms {
             RemoveNode.FORM,
             Assassinate.FORM,
             Rebuild.FORM,
+            StreamRanges.FORM,
             Repair.FORM,
             Cleanup.FORM,
             Alter.FORM,

@@ -2,6 +2,8 @@ package io.ringsim.operation;
 
 import akka.actor.typed.Behavior;
 import io.ringsim.data.TableId;
+import io.ringsim.operation.RequestForm.Field;
+import io.ringsim.operation.RequestForm.Kind;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
@@ -15,6 +17,7 @@ import io.ringsim.ring.movement.Transfer;
 import io.ringsim.spi.RangeStreamer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
@@ -34,6 +37,16 @@ import org.apiguardian.api.API;
 @API(status = API.Status.EXPERIMENTAL)
 public record StreamRanges(NodeId node, NodeId target, String keyspace, List<String> tables, List<TokenRange> ranges)
         implements Request {
+    static final RequestForm FORM = RequestForm.of(
+            OperationKind.STREAM_RANGES,
+            "Streams ranges of the node to another replica.",
+            List.of(
+                    Field.required("target", Kind.NAME, "the replica that receives the ranges", "n2"),
+                    Field.required("keyspace", Kind.KEYSPACE, "the keyspace to stream", "shop"),
+                    Field.list("tables", Kind.NAME, "stream only these tables", "orders,users"),
+                    Field.list("ranges", Kind.RANGE, "stream only these ranges, such as 0..42,50..60", "0..42")),
+            StreamRanges::read);
+
     /** Creates the request with unmodifiable copies of the lists. */
     public StreamRanges {
         tables = List.copyOf(tables);
@@ -59,6 +72,24 @@ public record StreamRanges(NodeId node, NodeId target, String keyspace, List<Str
     @API(status = API.Status.INTERNAL)
     public OperationKind kind() {
         return OperationKind.STREAM_RANGES;
+    }
+
+    private static Request read(RequestForm.Arguments values) {
+        var target = new NodeId(values.text("target").orElseThrow());
+        var ranges = values.list("ranges").stream().map(range -> FormValues.parseRange(range, values.partitioner()));
+        return new StreamRanges(
+                values.node(), target, values.text("keyspace").orElseThrow(), values.list("tables"), ranges.toList());
+    }
+
+    @Override
+    @API(status = API.Status.INTERNAL)
+    public List<Map.Entry<String, String>> fieldValues() {
+        return List.of(
+                Map.entry("target", target.value()),
+                Map.entry("keyspace", keyspace),
+                FormValues.list("tables", tables),
+                FormValues.list(
+                        "ranges", ranges.stream().map(FormValues::format).toList()));
     }
 
     @Override

@@ -127,6 +127,8 @@ class RequestTest {
         var values = new TreeMap<String, String>();
         values.put("token", "5");
         values.put("tag", "monday");
+        values.put("target", "n2");
+        values.put("keyspace", "ks");
 
         for (var form : RequestForms.ALL) {
             var request = form.request(new RequestForm.Arguments(N1, Partitioner.MURMUR3, values));

@@ -58,6 +58,14 @@ public record RingTemplate(
         return withDatacenters(sizes);
     }
 
+    /** Adds a datacenter, and throws an {@link IllegalArgumentException} if it already exists. */
+    public RingTemplate addDatacenter(String name, int nodes) {
+        if (datacenters.containsKey(name)) {
+            throw new IllegalArgumentException("datacenter " + name + " already exists; choose another name");
+        }
+        return datacenter(name, nodes);
+    }
+
     public RingTemplate profile(String name) {
         return set("profile", YamlText.quoted(name));
     }

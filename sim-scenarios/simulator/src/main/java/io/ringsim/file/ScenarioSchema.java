@@ -208,7 +208,7 @@ public final class ScenarioSchema {
             case FLAG -> "flag";
             case TOKEN -> "{ \"type\": [ \"string\", \"number\" ] }";
             case COUNT -> "{ \"type\": \"integer\", \"minimum\": 1, \"maximum\": 999 }";
-            case DATACENTER, KEYSPACE, NODES, NAME, TIME -> "word";
+            case DATACENTER, KEYSPACE, NODES, NAME, TIME, RANGE -> "word";
         };
     }
 }

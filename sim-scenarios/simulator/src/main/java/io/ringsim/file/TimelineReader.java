@@ -518,10 +518,12 @@ final class TimelineReader {
                 isValid &= step.require(field.name(), "use " + field.name() + ": " + field.example());
             }
             boolean isGiven = step.value(field.name()).isPresent();
-            Optional<String> value = step.read(
-                    field.name(),
-                    text -> formValues.validate(
-                            field, field.kind() == RequestForm.Kind.DATACENTER ? symbols.datacenter(text) : text));
+            Optional<String> value = step.read(field.name(), text -> {
+                if (field.kind() == RequestForm.Kind.DATACENTER) {
+                    field.items(text).forEach(symbols::datacenter);
+                }
+                return formValues.validate(field, text);
+            });
             value.filter(text -> field.kind() != RequestForm.Kind.FLAG || text.equals("true"))
                     .ifPresent(text -> values.put(field.name(), text));
             isValid &= value.isPresent() == isGiven;

@@ -65,6 +65,7 @@ public record Metric(String name, Unit unit, Direction direction, String descrip
      *
      * @param value a value in the metric's unit
      */
+    @API(status = API.Status.INTERNAL)
     public String format(double value) {
         return switch (unit) {
             case SECONDS -> time(value);

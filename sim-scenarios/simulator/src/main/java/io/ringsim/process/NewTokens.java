@@ -33,15 +33,21 @@ public final class NewTokens {
             int count,
             List<Token> reserved,
             Predicate<RunningNode> isIgnored) {
+        var allocation = allocation(allocator, isIgnored);
+        allocation.reserve(reserved);
+        return allocation.allocate(id, location, count);
+    }
+
+    /** Returns an allocation that knows the tokens of the existing nodes, except those that the predicate selects. */
+    public TokenAllocation allocation(TokenAllocator allocator, Predicate<RunningNode> isIgnored) {
         var allocation = new TokenAllocation(
                 allocator, ring.design().partitioner(), ring.design().keyspaces(), ring.seed());
-        allocation.reserve(reserved);
         for (var node : ring.nodes()) {
             if (node.isPresent() && !isIgnored.test(node)) {
                 allocation.add(node.id(), node.location(), node.tokens());
             }
         }
-        return allocation.allocate(id, location, count);
+        return allocation;
     }
 
     /** Records the source of the tokens of a node, which need not exist yet, for its start-up log. */

@@ -13,6 +13,7 @@ import io.ringsim.runtime.Probes;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.RangeStreamer;
+import io.ringsim.streaming.SessionMessage;
 import io.ringsim.streaming.SessionStep;
 import io.ringsim.streaming.Streamer;
 import java.time.Duration;
@@ -44,6 +45,8 @@ public final class NodeProbes {
     /** The observers of the stream sessions of all nodes. */
     private final List<Consumer<SessionStep>> sessionObservers = new ArrayList<>();
 
+    private final List<Consumer<SessionMessage>> messageObservers = new ArrayList<>();
+
     private BiConsumer<Probe, Optional<NodeId>> onProbe = (probe, node) -> {};
     private Consumer<Assertion> onEvaluated = assertion -> {};
     private BiConsumer<AssertionFailedException, Optional<NodeId>> onFailed = (failure, node) -> {};
@@ -63,8 +66,10 @@ public final class NodeProbes {
     }
 
     ActorRef<RangeStreamer.Command> spawnStreamer(ActorContext<?> node, Streamer.Setup setup) {
+        var observed = setup.withMessages(
+                setup.messages().andThen(message -> messageObservers.forEach(observer -> observer.accept(message))));
         var streamer = node.spawn(
-                Streamer.create(setup, step -> sessionObservers.forEach(observer -> observer.accept(step))),
+                Streamer.create(observed, step -> sessionObservers.forEach(observer -> observer.accept(step))),
                 "streamer");
         holders.put(setup.self(), new Holders(setup.store(), streamer));
         return streamer;
@@ -97,6 +102,11 @@ public final class NodeProbes {
     /** Passes the state changes of both ends of all later stream sessions to an observer, which must not run the ring. */
     public void observeSessions(Consumer<SessionStep> observer) {
         sessionObservers.add(observer);
+    }
+
+    /** Passes the later messages of all stream sessions to an observer, which must not run the ring. */
+    public void observeMessages(Consumer<SessionMessage> observer) {
+        messageObservers.add(observer);
     }
 
     /**
@@ -169,5 +179,6 @@ public final class NodeProbes {
     void close() {
         inspect(ring.now());
         sessionObservers.clear(); // closing fails the open sessions, which is not part of the run
+        messageObservers.clear();
     }
 }

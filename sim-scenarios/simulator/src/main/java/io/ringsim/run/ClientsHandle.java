@@ -4,26 +4,18 @@ import io.ringsim.check.client.WorkloadChecks;
 import io.ringsim.data.Amounts;
 import io.ringsim.scenario.ClientStep;
 import io.ringsim.sim.RingClients;
-import io.ringsim.verdict.Violation;
 import io.ringsim.workload.History;
-import io.ringsim.workload.Workload;
 import io.ringsim.yaml.YamlText;
-import java.util.List;
 import java.util.Optional;
 
 /** The implementation of {@link RingClients}. */
 record ClientsHandle(RingHandle ring, WorkloadChecks checks) implements RingClients {
     @Override
-    public Workload workload() {
-        return checks.clients().workload();
-    }
-
-    @Override
     public void moveTo(String datacenter) {
         ring.control()
                 .script("move the clients")
                 .inject("do: " + ClientStep.Move.NAME + ", workload: "
-                        + YamlText.quoted(workload().name()) + ", dc: " + YamlText.quoted(datacenter));
+                        + YamlText.quoted(checks.clients().workload().name()) + ", dc: " + YamlText.quoted(datacenter));
     }
 
     @Override
@@ -32,30 +24,13 @@ record ClientsHandle(RingHandle ring, WorkloadChecks checks) implements RingClie
         checks.clients().stop();
     }
 
-    @Override
-    public boolean isStopped() {
-        return checks.clients().isStopped();
-    }
-
-    @Override
-    public void finish() {
-        ring.control().script("stop the clients");
-        checks.clients().finish();
-    }
-
-    @Override
-    public boolean isDone() {
+    private boolean isDone() {
         return checks.clients().isDone();
     }
 
     @Override
     public History history() {
         return checks.clients().history();
-    }
-
-    @Override
-    public List<String> unanswered() {
-        return checks.unanswered().stream().map(Violation::message).toList();
     }
 
     @Override

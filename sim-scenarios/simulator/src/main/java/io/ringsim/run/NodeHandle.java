@@ -1,15 +1,12 @@
 package io.ringsim.run;
 
-import akka.actor.typed.ActorRef;
 import io.ringsim.data.Amounts;
 import io.ringsim.node.Mode;
-import io.ringsim.node.Node;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.Replace;
 import io.ringsim.operation.Request;
 import io.ringsim.process.RunningNode;
-import io.ringsim.process.TrackedOperation;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
@@ -18,101 +15,90 @@ import io.ringsim.scenario.fault.ClockSkew;
 import io.ringsim.scenario.fault.Crash;
 import io.ringsim.scenario.fault.Pause;
 import io.ringsim.scenario.fault.Start;
-import io.ringsim.sim.ClientRequest;
 import io.ringsim.sim.InjectedFault;
 import io.ringsim.sim.RunningOperation;
 import io.ringsim.sim.SimulatedNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** The implementation of {@link SimulatedNode}. It turns each change into the action of a step. */
-record NodeHandle(RingHandle ring, RunningNode node) implements SimulatedNode {
-    @Override
-    public NodeId id() {
-        return node.id();
+record NodeHandle(RingHandle ring, NodeId id) implements SimulatedNode {
+    private Optional<RunningNode> started() {
+        return ring.started(id);
     }
 
     @Override
     public Location location() {
-        return node.location();
+        return ring.added(id).map(AddedNode::location).orElseGet(() -> node().location());
     }
 
     @Override
     public List<Token> tokens() {
-        return node.tokens();
+        return ring.added(id).map(AddedNode::tokens).orElseGet(() -> node().tokens());
     }
 
     @Override
     public long diskBytes() {
-        return node.disk().bytes();
+        return started().map(node -> node.disk().bytes()).orElse(0L);
     }
 
     @Override
     public Mode mode() {
-        return node.mode();
+        return started().map(RunningNode::mode).orElse(Mode.STARTING);
     }
 
     @Override
     public boolean isRunning() {
-        return node.isRunning();
+        return started().filter(RunningNode::isRunning).isPresent();
     }
 
     @Override
     public boolean isPaused() {
-        return node.isPaused();
-    }
-
-    @Override
-    public boolean acceptsClients() {
-        return node.acceptsClients();
+        return started().filter(RunningNode::isPaused).isPresent();
     }
 
     @Override
     public boolean isUp() {
-        return node.isUp();
+        return started().filter(RunningNode::isUp).isPresent();
     }
 
     @Override
     public int starts() {
-        return node.starts();
-    }
-
-    @Override
-    public Optional<RunningOperation> operation() {
-        return node.operation().map(ring::handleOf);
+        return started().map(RunningNode::starts).orElse(0);
     }
 
     @Override
     public RunningOperation operate(Request request) {
-        return ring.handleOf(operator().operate(node, request));
+        return ring.handleOf(ring.operator().operate(request, Optional.of(id)));
     }
 
     @Override
     public RunningOperation bootstrap() {
-        return operate(new Bootstrap(id(), location(), tokens()));
+        return operate(new Bootstrap(id, location(), tokens()));
     }
 
     @Override
     public RunningOperation replace(String dead) {
-        return operate(new Replace(id(), ring.node(dead).id(), location()));
+        var replaced = new NodeId(dead);
+        boolean takesRack = ring.added(id).filter(node -> !node.isRackFixed()).isPresent();
+        var location = ring.started(replaced).filter(any -> takesRack).map(RunningNode::location);
+        return operate(new Replace(id, replaced, location.orElseGet(this::location)));
     }
 
     @Override
     public RunningOperation resumeOperation() {
-        return operate(node.resumption());
+        return operate(node().resumption());
     }
 
     @Override
-    public RunningOperation remove(String dead) {
-        return operate(new RemoveNode(ring.node(dead).id()));
+    public RunningOperation remove() {
+        return ring.operate(new RemoveNode(id));
     }
 
     @Override
     public void forceRemoval() {
-        var dead = node.operation().map(TrackedOperation::node).orElse(id());
-        operator().execute(List.of(new OperatorAction.ForceRemoval(dead)));
+        ring.operator().execute(List.of(new OperatorAction.ForceRemoval(node().id())));
     }
 
     @Override
@@ -121,39 +107,7 @@ record NodeHandle(RingHandle ring, RunningNode node) implements SimulatedNode {
             throw new IllegalArgumentException(
                     "the downtime must not be negative, but is " + Amounts.duration(downtime));
         }
-        return ring.handleOf(operator().restart(node, downtime));
-    }
-
-    private ScriptedRun operator() {
-        var run = ring.control().script("start an operation");
-        require(isRunning(), "is not running");
-        return run;
-    }
-
-    @Override
-    public <T> ClientRequest<T> ask(Class<T> outcome, Function<ActorRef<? super T>, Node.Command> request) {
-        var sent = node.ask(outcome, request);
-        return new ClientRequest<>() {
-            @Override
-            public NodeId coordinator() {
-                return sent.coordinator();
-            }
-
-            @Override
-            public Duration began() {
-                return sent.began();
-            }
-
-            @Override
-            public Optional<Duration> ended() {
-                return sent.ended();
-            }
-
-            @Override
-            public Optional<T> outcome() {
-                return sent.outcome();
-            }
-        };
+        return ring.handleOf(ring.operator().start(new OperatorAction.DrainAndRestart(node().id(), downtime)));
     }
 
     @Override
@@ -173,7 +127,7 @@ record NodeHandle(RingHandle ring, RunningNode node) implements SimulatedNode {
         ring.control()
                 .clear(fault -> fault instanceof ClockSkew skew && process().contains(skew.node()));
         if (!ahead.isZero()) {
-            ring.inject(new ClockSkew(id(), ahead, Optional.empty()));
+            ring.inject(new ClockSkew(node().id(), ahead, Optional.empty()));
         }
     }
 
@@ -192,22 +146,28 @@ record NodeHandle(RingHandle ring, RunningNode node) implements SimulatedNode {
     @Override
     public void start() {
         require(!isRunning(), "is already running");
-        ring.inject(new Start(id()));
+        ring.inject(new Start(node().id()));
+    }
+
+    private RunningNode node() {
+        return started()
+                .orElseThrow(
+                        () -> new IllegalStateException(id + " has not started yet; call bootstrap or replace first"));
     }
 
     /** Returns the nodes that start, pause and stop together with this one. */
     private List<NodeId> process() {
-        return node.sharingProcess().stream().map(RunningNode::id).toList();
+        return node().sharingProcess().stream().map(RunningNode::id).toList();
     }
 
     private void require(boolean condition, String problem) {
         if (!condition) {
-            throw new IllegalStateException(node + " " + problem);
+            throw new IllegalStateException(id + " " + problem);
         }
     }
 
     @Override
     public String toString() {
-        return node.toString();
+        return id.toString();
     }
 }

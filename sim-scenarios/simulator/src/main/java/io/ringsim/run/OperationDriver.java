@@ -14,6 +14,7 @@ import io.ringsim.operation.Operation.Outcome;
 import io.ringsim.operation.OperationKind;
 import io.ringsim.operation.Rebuild;
 import io.ringsim.operation.RemoveNode;
+import io.ringsim.operation.Request;
 import io.ringsim.process.RingObserver;
 import io.ringsim.process.RunningNode;
 import io.ringsim.process.RunningRing;
@@ -71,6 +72,9 @@ final class OperationDriver implements RingObserver {
 
     /** The operations of a running test, which may still inspect their outcomes. */
     private final List<RunLog.RequestedOperation> deferred = new ArrayList<>();
+
+    /** The refused requests of a test that are not in its timeline, so that no expectation can name them. */
+    private final List<TrackedOperation> withoutStep = new ArrayList<>();
 
     /** The operations whose outcomes the test has accepted. */
     private final List<RunLog.RequestedOperation> handled = new ArrayList<>();
@@ -148,11 +152,21 @@ final class OperationDriver implements RingObserver {
         log.requested(now, operation.name(), operation);
     }
 
-    /** Records an operation that a test has started. Its outcome is not checked before {@link #checkDeferred}. */
-    void startedByTest(String name, TrackedOperation operation) {
+    /** Starts an operation of a test. Its outcome is not checked before {@link #checkDeferred}. */
+    TrackedOperation startForTest(OperatorAction action) {
+        var operation = operator.begin(action);
         ring.steadyState().end();
-        log.requested(ring.now(), name, operation);
-        deferred.add(new RunLog.RequestedOperation(name, operation));
+        log.requested(ring.now(), action.name(), operation);
+        deferred.add(new RunLog.RequestedOperation(action.name(), operation));
+        return operation;
+    }
+
+    /** Refuses a request of a test without a step. It fails the run unless the test has seen its outcome. */
+    TrackedOperation refuseForTest(Request request, Operation.Refused refusal) {
+        var operation = TrackedOperation.refused(request.name(), request.node(), ring, refusal);
+        withoutStep.add(operation);
+        deferred.add(new RunLog.RequestedOperation(request.name(), operation));
+        return operation;
     }
 
     /** Checks the outcomes that the test has not handled. Returns the failures that it has handled, as expectations. */
@@ -165,7 +179,7 @@ final class OperationDriver implements RingObserver {
                 operation
                         .outcome()
                         .map(Expectation.Outcome::of)
-                        .filter(ending -> ending != Expectation.Outcome.COMPLETED)
+                        .filter(ending -> ending != Expectation.Outcome.COMPLETED && !withoutStep.contains(operation))
                         .ifPresent(ending -> expected.add(
                                 new OperationEnds(requested.word(), operation.node(), ending, Optional.empty())));
             }

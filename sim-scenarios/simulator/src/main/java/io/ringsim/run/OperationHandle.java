@@ -1,26 +1,24 @@
 package io.ringsim.run;
 
 import io.ringsim.operation.Operation;
-import io.ringsim.operation.Request;
 import io.ringsim.process.TrackedOperation;
 import io.ringsim.ring.NodeId;
 import io.ringsim.sim.RunningOperation;
-import io.ringsim.sim.StreamProgress;
 import java.time.Duration;
 import java.util.Optional;
 
 /** The implementation of {@link RunningOperation}. It notifies the run when the caller has seen the outcome. */
 record OperationHandle(RingHandle ring, TrackedOperation operation) implements RunningOperation {
     @Override
-    public void await() {
+    public Operation.Completed await() {
         ring.await(this + " to complete", operation::isDone, Optional.empty());
-        requireSuccess();
+        return requireSuccess();
     }
 
     @Override
-    public void await(Duration within) {
+    public Operation.Completed await(Duration within) {
         ring.await(this + " to complete", operation::isDone, within);
-        requireSuccess();
+        return requireSuccess();
     }
 
     @Override
@@ -41,12 +39,12 @@ record OperationHandle(RingHandle ring, TrackedOperation operation) implements R
     }
 
     @Override
-    public String awaitFailure() {
+    public Operation.Outcome awaitFailure() {
         ring.await(this + " to fail", operation::isDone, Optional.empty());
         if (hasSucceeded()) {
             throw ring.control().failure(this + " completed, but was expected to fail");
         }
-        return outcome().orElseThrow().reason();
+        return outcome().orElseThrow();
     }
 
     private boolean hasSucceeded() {
@@ -54,22 +52,16 @@ record OperationHandle(RingHandle ring, TrackedOperation operation) implements R
                 && completed.missing().isEmpty();
     }
 
-    private void requireSuccess() {
+    private Operation.Completed requireSuccess() {
         if (!hasSucceeded()) {
-            var summary = operation.isCompleted() ? " left data missing: " : isBegun() ? " failed: " : " was refused: ";
+            var ending = operation.isBegun() ? " failed: " : " was refused: ";
+            var summary = operation.isCompleted() ? " left data missing: " : ending;
             var error = ring.control()
                     .failure(this + summary + operation.outcome().orElseThrow().reason());
             ring.control().onOutcomeSeen(operation, Optional.of(error));
             throw error;
         }
-    }
-
-    @Override
-    public boolean isCompleted() {
-        if (isDone() && !operation.isCompleted()) {
-            ring.onOutcomeSeen(operation);
-        }
-        return operation.isCompleted();
+        return (Operation.Completed) operation.outcome().orElseThrow();
     }
 
     @Override
@@ -86,18 +78,8 @@ record OperationHandle(RingHandle ring, TrackedOperation operation) implements R
     }
 
     @Override
-    public boolean is(Class<? extends Request> kind) {
-        return operation.is(kind);
-    }
-
-    @Override
     public NodeId node() {
         return operation.node();
-    }
-
-    @Override
-    public Optional<NodeId> dead() {
-        return operation.dead();
     }
 
     @Override
@@ -111,16 +93,6 @@ record OperationHandle(RingHandle ring, TrackedOperation operation) implements R
     }
 
     @Override
-    public boolean isBegun() {
-        return operation.isBegun();
-    }
-
-    @Override
-    public boolean wasInterrupted() {
-        return operation.wasInterrupted();
-    }
-
-    @Override
     public String step() {
         return operation.step();
     }
@@ -131,24 +103,13 @@ record OperationHandle(RingHandle ring, TrackedOperation operation) implements R
     }
 
     @Override
-    public StreamProgress progress() {
-        var live = operation.progress();
-        return new StreamProgress() {
-            @Override
-            public Optional<Duration> began() {
-                return live.began();
-            }
+    public long bytesSent() {
+        return operation.bytesSent();
+    }
 
-            @Override
-            public long bytes() {
-                return live.bytes();
-            }
-
-            @Override
-            public long total() {
-                return live.total();
-            }
-        };
+    @Override
+    public long bytesTotal() {
+        return operation.progress().total();
     }
 
     @Override

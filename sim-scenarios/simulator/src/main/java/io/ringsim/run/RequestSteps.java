@@ -2,40 +2,161 @@ package io.ringsim.run;
 
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Join;
+import io.ringsim.operation.Operation.Cause;
+import io.ringsim.operation.Operation.Refused;
 import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.operation.Replace;
 import io.ringsim.operation.Request;
+import io.ringsim.operation.TokenChoice;
+import io.ringsim.process.RunningNode;
+import io.ringsim.process.RunningRing;
+import io.ringsim.ring.CassandraTokenAllocator;
+import io.ringsim.ring.Improvement;
+import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Token;
 import io.ringsim.scenario.OperatorAction;
-import io.ringsim.scenario.Scenario;
+import io.ringsim.yaml.InlineYaml;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 
-/** Translates the requests of a Java test into the actions of a scenario file. */
-final class RequestSteps {
-    private RequestSteps() {}
+/**
+ * Translates a request of a Java test into the action of a scenario file, so that the lock file repeats the request.
+ *
+ * @param receiver the node that the test has chosen to run the request, if any
+ */
+record RequestSteps(ScriptedRun run, Request request, Optional<NodeId> receiver) {
+    private RunningRing ring() {
+        return run.parts().ring;
+    }
 
-    /** Returns the action that sends a request to the given node, after the steps of the scenario. */
-    static OperatorAction of(Request request, NodeId receiver, Scenario scenario) {
+    /** Returns why the request does not fit the nodes that it names. No valid step has such a request. */
+    Optional<Refused> refusal() {
         var node = request.node();
-        if (request.kind().has(Effect.JOINS)
-                && request.kind().has(Effect.STREAMS_GAINED_RANGES)
-                && scenario.step(request.name(), node).isPresent()) {
-            return new OperatorAction.Resume(node, Optional.empty());
+        if (!request.isRunByAnotherNode() && !receiver.orElse(node).equals(node)) {
+            return refused(Cause.INVALID_REQUEST, "the request is for " + node + ", not for " + receiver.orElseThrow());
         }
+        boolean joins = request.kind().has(Effect.JOINS);
+        var needed = joins ? request.dead().stream().toList() : List.of(node, receiver.orElse(node));
+        for (var name : needed) {
+            if (ring().find(name).isEmpty()) {
+                return refused(Cause.NOT_A_MEMBER, name + " is not a node of the ring; bootstrap it first");
+            }
+        }
+        if (request instanceof Replace replace
+                && ring().node(replace.replaced()).isUp()) {
+            return refused(Cause.NODE_ALIVE, replace.replaced() + " is up, and only a dead node can be replaced");
+        }
+        boolean isInitialMember = ring().design().ring().isMember(node);
+        if (joins && isInitialMember && !replacesItself()) {
+            return refused(Cause.ALREADY_A_MEMBER, node + " has already joined the ring; use another name");
+        }
+        for (var other : ring().nodes()) {
+            if (!other.id().equals(node)
+                    && other.ownsTokens()
+                    && !Collections.disjoint(other.tokens(), givenTokens())) {
+                return refused(Cause.TOKEN_TAKEN, other + " owns a token of the request; choose unused tokens");
+            }
+        }
+        return Optional.empty();
+    }
+
+    private List<Token> givenTokens() {
         if (request instanceof Bootstrap join) {
-            return new OperatorAction.Bootstrap(
-                    node, join.location(), Math.max(1, join.tokens().size()), join.tokens(), true);
+            return join.tokens();
+        }
+        return request instanceof Join join ? join.tokens() : List.of();
+    }
+
+    private static Optional<Refused> refused(Cause cause, String reason) {
+        return Optional.of(new Refused(cause, reason));
+    }
+
+    private boolean replacesItself() {
+        return request instanceof Replace replace && replace.replaced().equals(replace.node());
+    }
+
+    /**
+     * Returns the action for a request that has no {@link #refusal}.
+     *
+     * @throws IllegalArgumentException if an option is invalid, or a scenario file cannot express it
+     */
+    OperatorAction action() {
+        var existing = ring().find(request.node());
+        if (request.kind().has(Effect.JOINS) && existing.isPresent() && !replacesItself()) {
+            return resume(existing.get());
+        }
+        var action = translate();
+        var keys = new InlineYaml()
+                .text("do", action.name())
+                .text("node", action.node().value());
+        action.write(keys, run.scenario().ring());
+        require(
+                run.read(String.join(", ", keys.entries())).equals(List.of(action)),
+                "a scenario has only the options " + keys + " of " + request + "; omit the others");
+        return action;
+    }
+
+    /** A node joins in one step. A later request continues that join, so it must not ask for another. */
+    private OperatorAction resume(RunningNode node) {
+        var resumption = node.resumption();
+        boolean keepsTokens = request instanceof Bootstrap bootstrap
+                && bootstrap.tokens().isEmpty()
+                && bootstrap.location().equals(node.location())
+                && resumption instanceof Bootstrap;
+        require(
+                keepsTokens || request.equals(resumption),
+                node + " has already been started to join, with other options; resume that join, or use another name");
+        return new OperatorAction.Resume(node.id(), Optional.empty());
+    }
+
+    private OperatorAction translate() {
+        if (request instanceof Bootstrap join) {
+            return join(join.location(), join.allocation(), true);
         }
         if (request instanceof Join join) {
-            return new OperatorAction.Bootstrap(
-                    node, join.location(), join.tokens().size(), join.tokens(), false);
+            return join(join.location(), join.allocation(), false);
         }
         if (request instanceof Replace replace) {
-            return new OperatorAction.Replace(node, replace.replaced(), replace.location());
+            requireLocation(replace.location());
+            return new OperatorAction.Replace(replace.node(), replace.replaced(), replace.location());
         }
+        var coordinator = receiver.filter(any -> request.isRunByAnotherNode());
         return new OperatorAction.Requested(
-                request,
-                OperatorAction.Requested.of(request).values(),
-                Optional.of(receiver).filter(any -> request.isRunByAnotherNode()));
+                request, OperatorAction.Requested.of(request).values(), coordinator);
+    }
+
+    /** A step can allocate only with the allocator of its scenario, so it lists the tokens of the request's allocation. */
+    private OperatorAction join(Location location, Optional<TokenChoice> choice, boolean streams) {
+        requireLocation(location);
+        var tokens = givenTokens().isEmpty() && choice.isPresent() ? allocate(choice.get(), location) : givenTokens();
+        var scenario = run.scenario();
+        boolean asksForToken = streams && scenario.model().plugins().choosesTokenByLoad(scenario.profile());
+        require(!tokens.isEmpty() || asksForToken, request.node() + " has no tokens; give the tokens, or their number");
+        return new OperatorAction.Bootstrap(request.node(), location, Math.max(1, tokens.size()), tokens, streams);
+    }
+
+    private List<Token> allocate(TokenChoice choice, Location location) {
+        var allocator = choice.keyspace()
+                .map(name -> CassandraTokenAllocator.forKeyspace(name, ring().keyspaces()))
+                .orElseGet(() -> CassandraTokenAllocator.forLocalReplicationFactor(choice.replicationFactor()));
+        boolean isLenient = run.scenario().profile().has(Improvement.DISTINCT_TOKENS);
+        return run.allocate(isLenient ? allocator.lenient() : allocator, request.node(), location, choice.count());
+    }
+
+    private void requireLocation(Location requested) {
+        var added = run.added().get(request.node());
+        if (added != null && added.isRackFixed()) {
+            require(
+                    added.location().equals(requested),
+                    added.id() + " is located in " + added.location() + ", not in " + requested);
+        }
+    }
+
+    private static void require(boolean condition, String problem) {
+        if (!condition) {
+            throw new IllegalArgumentException(problem);
+        }
     }
 }

@@ -2,9 +2,11 @@ package io.ringsim.run;
 
 import io.ringsim.data.Amounts;
 import io.ringsim.process.TrackedOperation;
+import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -16,6 +18,11 @@ import java.util.function.Predicate;
  */
 sealed interface RingControl permits ScriptedRun, PluginControl {
     RunParts parts();
+
+    /** Returns the nodes that have been added, and have not started yet. */
+    default Map<NodeId, AddedNode> added() {
+        return Map.of();
+    }
 
     /**
      * Runs the ring until the condition is true. Returns false on timeout.

@@ -7,6 +7,7 @@ import io.ringsim.input.Suggestion;
 import io.ringsim.metric.Metric;
 import io.ringsim.metric.TimeSeries;
 import io.ringsim.node.Node;
+import io.ringsim.operation.Request;
 import io.ringsim.process.RingInspector;
 import io.ringsim.process.RunningNode;
 import io.ringsim.process.RunningRing;
@@ -14,7 +15,6 @@ import io.ringsim.process.TrackedOperation;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
-import io.ringsim.ring.Token;
 import io.ringsim.runtime.Simulation;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.OperatorAction;
@@ -29,6 +29,7 @@ import io.ringsim.sim.RingListener;
 import io.ringsim.sim.RunningOperation;
 import io.ringsim.sim.SimulatedNode;
 import io.ringsim.sim.SimulatedRing;
+import io.ringsim.streaming.SessionMessage;
 import io.ringsim.workload.Workload;
 import io.ringsim.yaml.YamlText;
 import java.time.Duration;
@@ -40,6 +41,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -111,7 +113,7 @@ final class RingHandle implements SimulatedRing {
         var emptiest = Collections.min(
                 datacenter.racks(),
                 Comparator.comparingLong(rack -> nodesIn(new Location(datacenter.name(), rack)::equals)));
-        return add(name, datacenter.name(), emptiest);
+        return add(name, new Location(datacenter.name(), emptiest), false);
     }
 
     private List<RingSpec.Datacenter> datacenters() {
@@ -119,50 +121,54 @@ final class RingHandle implements SimulatedRing {
     }
 
     private long nodesIn(Predicate<Location> place) {
-        return ring.nodes().stream().map(RunningNode::location).filter(place).count();
+        return nodes().stream().map(SimulatedNode::location).filter(place).count();
     }
 
     @Override
     public SimulatedNode add(String name, String datacenter, String rack) {
+        return add(name, new Location(datacenter, rack), true);
+    }
+
+    private SimulatedNode add(String name, Location location, boolean isRackFixed) {
+        var id = new NodeId(name);
         var run = control().script("add a node");
         var names = datacenters().stream().map(RingSpec.Datacenter::name).toList();
-        var spec = run.datacenter(datacenter);
-        requireRack(rack, spec);
-        if (ring.find(new NodeId(name)).isPresent()
+        var spec = run.datacenter(location.datacenter());
+        if (!spec.racks().contains(location.rack())) {
+            throw new IllegalArgumentException(
+                    "unknown rack " + location.rack() + "; " + Suggestion.remedy(location.rack(), spec.racks()));
+        }
+        if (ring.find(id).isPresent()
+                || added(id).isPresent()
                 || names.contains(name)
                 || spec.racks().contains(name)) {
             throw new IllegalArgumentException(name + " already exists; give the new node an unused name");
         }
-        return new NodeHandle(this, run.add(new NodeId(name), spec, rack));
-    }
-
-    private static void requireRack(String rack, RingSpec.Datacenter datacenter) {
-        if (!datacenter.racks().contains(rack)) {
-            throw new IllegalArgumentException(
-                    "unknown rack " + rack + "; " + Suggestion.remedy(rack, datacenter.racks()));
-        }
+        run.add(id, location, isRackFixed);
+        return new NodeHandle(this, id);
     }
 
     @Override
-    public SimulatedNode add(NodeId id, Location location, List<Token> tokens) {
-        var run = control().script("add a node");
-        requireRack(location.rack(), run.datacenter(location.datacenter()));
-        return new NodeHandle(this, run.add(id, location, tokens));
+    public SimulatedNode node(String name) {
+        var id = new NodeId(name);
+        return new NodeHandle(this, added(id).isPresent() ? id : ring.node(id).id());
     }
 
-    @Override
-    public SimulatedNode node(NodeId id) {
-        return new NodeHandle(this, ring.node(id));
+    /** Returns a node that has started, even if it is down now. */
+    Optional<RunningNode> started(NodeId id) {
+        return ring.find(id);
     }
 
-    @Override
-    public Optional<SimulatedNode> find(NodeId id) {
-        return ring.find(id).map(node -> new NodeHandle(this, node));
+    /** Returns a node that has been added, until it starts. */
+    Optional<AddedNode> added(NodeId id) {
+        return Optional.ofNullable(control.added().get(id));
     }
 
     @Override
     public Collection<SimulatedNode> nodes() {
-        return ring.nodes().stream().map(node -> node(node.id())).toList();
+        var ids = new TreeSet<>(control.added().keySet());
+        ring.nodes().forEach(node -> ids.add(node.id()));
+        return ids.stream().<SimulatedNode>map(id -> new NodeHandle(this, id)).toList();
     }
 
     @Override
@@ -183,6 +189,15 @@ final class RingHandle implements SimulatedRing {
     @Override
     public List<RunningOperation> operations() {
         return ring.operations().stream().map(this::handleOf).toList();
+    }
+
+    @Override
+    public RunningOperation operate(Request request) {
+        return handleOf(operator().operate(request, Optional.empty()));
+    }
+
+    ScriptedRun operator() {
+        return control().script("start an operation");
     }
 
     RunningOperation handleOf(TrackedOperation operation) {
@@ -208,8 +223,9 @@ final class RingHandle implements SimulatedRing {
     }
 
     @Override
-    public RingClients run(Workload workload, List<Token> joining) {
-        return new ClientsHandle(this, control().script("start clients").startClients(workload, joining));
+    public RingClients run(Workload workload) {
+        workload.policy().coordinators().forEach(coordinator -> node(coordinator.value()));
+        return new ClientsHandle(this, control().script("start clients").startClients(workload));
     }
 
     @Override
@@ -223,14 +239,15 @@ final class RingHandle implements SimulatedRing {
     }
 
     private List<NodeId> side(List<String> names) {
-        var nodes = names.stream().distinct().map(ring::node).toList();
-        for (var node : nodes) {
-            if (!nodes.containsAll(node.sharingProcess())) {
+        var ids = names.stream().distinct().map(name -> node(name).id()).toList();
+        for (var id : ids) {
+            var sharing = ring.find(id).map(RunningNode::sharingProcess).orElse(List.of());
+            if (!sharing.stream().map(RunningNode::id).allMatch(ids::contains)) {
                 throw new IllegalArgumentException(
-                        "the nodes of a host share its links; put all of " + node.sharingProcess() + " on one side");
+                        "the nodes of a host share its links; put all of " + sharing + " on one side");
             }
         }
-        return nodes.stream().map(RunningNode::id).toList();
+        return ids;
     }
 
     InjectedFault inject(Fault fault) {
@@ -353,10 +370,20 @@ final class RingHandle implements SimulatedRing {
 
     @Override
     public void listen(RingListener listener) {
-        ring.listen((now, event) -> callBack(() -> {
-            listener.onEvent(now, event);
+        ring.listen((now, event) -> notifyListener(() -> listener.onEvent(now, event)));
+    }
+
+    @Override
+    public void watchSessions(Consumer<? super SessionMessage> watcher) {
+        requireNoCallback();
+        ring.probes().observeMessages(message -> notifyListener(() -> watcher.accept(message)));
+    }
+
+    private void notifyListener(Runnable listener) {
+        callBack(() -> {
+            listener.run();
             return true;
-        }));
+        });
     }
 
     @Override

@@ -6,7 +6,6 @@ import io.ringsim.history.RunListener;
 import io.ringsim.history.RunResult;
 import io.ringsim.node.Subsystems;
 import io.ringsim.process.TrackedOperation;
-import io.ringsim.ring.Token;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
@@ -128,8 +127,8 @@ final class RingRun implements AutoCloseable {
     }
 
     /** Starts a workload that a test has requested. */
-    WorkloadChecks startClients(Workload workload, List<Token> joining) {
-        var started = parts.startClients(workload, joining);
+    WorkloadChecks startClients(Workload workload) {
+        var started = parts.startClients(workload, List.of());
         timeline.include(workload);
         return started;
     }
@@ -141,12 +140,13 @@ final class RingRun implements AutoCloseable {
         parts.agenda.runDue(parts.ring.now());
     }
 
-    /** Records an operation that a test has started as a step. */
-    void started(OperatorAction action, TrackedOperation operation) {
+    /** Starts an operation that a test has requested, and records it as a step. */
+    TrackedOperation start(OperatorAction action) {
         var step = new Step(new Step.At(parts.ring.now()), action);
         amend(steps -> steps.add(step));
+        var operation = parts.operations.startForTest(action);
         parts.timeline.add(step, operation::ended);
-        parts.operations.startedByTest(action.name(), operation);
+        return operation;
     }
 
     /**

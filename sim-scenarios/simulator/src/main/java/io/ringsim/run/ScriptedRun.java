@@ -6,14 +6,15 @@ import io.ringsim.hardware.UnreadableDiskException;
 import io.ringsim.history.EarlyEnd;
 import io.ringsim.history.RunListener;
 import io.ringsim.history.RunResult;
+import io.ringsim.operation.Operation;
 import io.ringsim.operation.Request;
 import io.ringsim.plugin.PluginException;
-import io.ringsim.process.RunningNode;
 import io.ringsim.process.RunningRing;
 import io.ringsim.process.TrackedOperation;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
+import io.ringsim.ring.TokenAllocator;
 import io.ringsim.runtime.ActorFailedException;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.OperatorAction;
@@ -28,14 +29,15 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * A run whose steps come from Java code. Each call on {@link #ring} becomes a step of a {@link RingRun}, so the checks,
@@ -52,6 +54,7 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
     private final RunningRing ring;
     private final SimulatedRing handle;
     private final List<Injection> injections = new ArrayList<>();
+    private final Map<NodeId, AddedNode> added = new TreeMap<>();
 
     /** The operations whose outcome the test has seen. */
     private final Set<TrackedOperation> seen = new LinkedHashSet<>();
@@ -115,6 +118,12 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
     @Override
     public RunParts parts() {
         return parts;
+    }
+
+    @Override
+    public Map<NodeId, AddedNode> added() {
+        added.keySet().removeIf(node -> ring.find(node).isPresent());
+        return added;
     }
 
     @Override
@@ -185,12 +194,6 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
         }
     }
 
-    /** The step of the recorded scenario will end the steady state before it does anything else. */
-    private void beforeOperation() {
-        beforeStep();
-        ring.steadyState().end();
-    }
-
     @Override
     public Consumer<Duration> inject(Fault fault) {
         return execute(List.of(fault));
@@ -198,11 +201,16 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
 
     @Override
     public Consumer<Duration> inject(String keys) {
+        return execute(read(keys));
+    }
+
+    /** Returns the actions of a step, given as the keys of a timeline entry without {@code at}. */
+    List<Step.Action> read(String keys) {
         var nodes = ring.nodes().stream()
                 .map(node -> new RingSpec.Node(
                         node.id(), node.location(), node.tokens().size(), node.tokens()))
                 .toList();
-        return execute(StepReader.read(keys, scenario(), nodes));
+        return StepReader.read(keys, scenario(), nodes);
     }
 
     /** Adds the actions to the timeline, and executes them now. Returns the action that ends their faults after a delay. */
@@ -251,15 +259,27 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
     }
 
     /** Adds a node with the tokens that a bootstrap step would give it. */
-    RunningNode add(NodeId node, RingSpec.Datacenter datacenter, String rack) {
-        var location = new Location(datacenter.name(), rack);
+    void add(NodeId node, Location location, boolean isRackFixed) {
+        requireRunning();
+        int count = datacenter(location.datacenter()).numTokens();
         ring.newTokens().setOrigin(node, RunParts.generatedOrigin(scenario()));
-        if (scenario().model().plugins().choosesTokenByLoad(scenario().profile())) {
-            return add(node, location, List.of());
+        boolean asksForToken =
+                scenario().model().plugins().choosesTokenByLoad(scenario().profile());
+        List<Token> tokens = asksForToken ? List.of() : allocate(parts.tokenAllocator(), node, location, count);
+        added.put(node, new AddedNode(node, location, tokens, isRackFixed));
+    }
+
+    /** Returns unused tokens for a node. The other nodes that have yet to join count as members. */
+    List<Token> allocate(TokenAllocator allocator, NodeId node, Location location, int count) {
+        var allocation = ring.newTokens().allocation(allocator, any -> false);
+        // A scenario file lists each token once, so not even the tokens of a node that has left are free.
+        ring.nodes().forEach(other -> allocation.reserve(other.tokens()));
+        for (var other : added().values()) {
+            if (!other.id().equals(node)) {
+                allocation.add(other.id(), other.location(), other.tokens());
+            }
         }
-        var tokens = ring.newTokens()
-                .allocate(parts.tokenAllocator(), node, location, datacenter.numTokens(), List.of(), any -> false);
-        return add(node, location, tokens);
+        return allocation.allocate(node, location, count);
     }
 
     /** Returns a datacenter of the scenario. The saved scenario could not be read if it named any other. */
@@ -272,33 +292,40 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
                         "unknown datacenter " + name + "; " + spec.remedyForDatacenter(name)));
     }
 
-    RunningNode add(NodeId node, Location location, List<Token> tokens) {
-        beforeOperation();
-        return ring.add(node, location, tokens);
-    }
-
-    TrackedOperation operate(RunningNode node, Request request) {
-        var action = RequestSteps.of(request, node.id(), scenario());
-        if (action instanceof OperatorAction.Requested requested) {
-            Stream.of("dc", "from")
-                    .flatMap(key -> Stream.ofNullable(requested.values().get(key)))
-                    .flatMap(names -> Stream.of(names.split(",", -1)))
-                    .forEach(this::datacenter);
+    /**
+     * Starts an operation, or refuses a request that no step can express.
+     *
+     * @param receiver the node that runs the request; by default its own node, or any member if that node is dead
+     */
+    TrackedOperation operate(Request request, Optional<NodeId> receiver) {
+        begin();
+        var steps = new RequestSteps(this, request, receiver);
+        var refusal = steps.refusal();
+        if (refusal.isPresent()) {
+            return parts.operations.refuseForTest(request, refusal.get());
         }
-        beforeOperation();
-        var operation = node.operate(request);
-        run.started(action, operation);
-        return operation;
+        OperatorAction action;
+        try {
+            action = steps.action();
+        } catch (IllegalArgumentException invalid) {
+            var reason = String.valueOf(invalid.getMessage());
+            return parts.operations.refuseForTest(
+                    request, new Operation.Refused(Operation.Cause.INVALID_REQUEST, reason));
+        }
+        return start(action);
     }
 
-    TrackedOperation restart(RunningNode node, Duration downtime) {
-        beforeOperation();
-        var operation = node.drainAndRestart(downtime);
-        run.started(new OperatorAction.DrainAndRestart(node.id(), downtime), operation);
-        return operation;
+    /** Adds an operation to the timeline, and starts it as the step of the recorded scenario will. */
+    TrackedOperation start(OperatorAction action) {
+        beforeStep();
+        ring.steadyState().end();
+        if (action instanceof OperatorAction.Bootstrap join && join.tokens().isEmpty()) {
+            ring.add(join.node(), join.location(), List.of()); // The node asks a member for its token.
+        }
+        return run.start(action);
     }
 
-    WorkloadChecks startClients(Workload workload, List<Token> joining) {
+    WorkloadChecks startClients(Workload workload) {
         requireRunning();
         for (var other : scenario().workloads()) {
             workload.conflictWith(other).ifPresent(conflict -> {
@@ -306,7 +333,7 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
             });
         }
         workload.datacenter().ifPresent(this::datacenter);
-        return run.startClients(workload, joining);
+        return run.startClients(workload);
     }
 
     @Override

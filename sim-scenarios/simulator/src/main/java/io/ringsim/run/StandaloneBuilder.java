@@ -29,6 +29,11 @@ public final class StandaloneBuilder implements RingBuilder {
     }
 
     @Override
+    public RingBuilder datacenter(String name, int nodes) {
+        return with(template.addDatacenter(name, nodes));
+    }
+
+    @Override
     public RingBuilder racks(int count) {
         return with(template.withRacks(count));
     }

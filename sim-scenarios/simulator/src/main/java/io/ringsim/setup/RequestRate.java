@@ -49,6 +49,7 @@ public record RequestRate(List<Stage> stages) {
     }
 
     /** {@return the highest rate, in requests per second} */
+    @API(status = API.Status.INTERNAL)
     public double peak() {
         return stages.stream()
                 .mapToDouble(stage -> Math.max(stage.from, stage.to))
@@ -57,11 +58,13 @@ public record RequestRate(List<Stage> stages) {
     }
 
     /** {@return the duration of all stages, which is zero for a constant rate} */
+    @API(status = API.Status.INTERNAL)
     public Duration length() {
         return stages.stream().map(Stage::length).reduce(Duration.ZERO, Duration::plus);
     }
 
     /** {@return the requests per second at a time since the start of the first stage} */
+    @API(status = API.Status.INTERNAL)
     public double at(Duration time) {
         long left = time.toNanos();
         for (var stage : stages) {
@@ -104,6 +107,7 @@ public record RequestRate(List<Stage> stages) {
     }
 
     /** {@return a copy in which a function has replaced the rates of each stage} */
+    @API(status = API.Status.INTERNAL)
     public RequestRate map(DoubleUnaryOperator rates) {
         return new RequestRate(stages.stream()
                 .map(stage -> new Stage(rates.applyAsDouble(stage.from), rates.applyAsDouble(stage.to), stage.length))

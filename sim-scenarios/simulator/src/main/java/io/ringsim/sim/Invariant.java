@@ -9,6 +9,18 @@ import java.util.function.Function;
  * A property that a ring must satisfy regardless of the injected faults, and the plug-in interface for such properties.
  * An invariant is called on the thread that runs the ring.
  *
+ * <pre>{@code
+ * class EnoughMembers implements Invariant {
+ *     public String name() {
+ *         return "enough-members";
+ *     }
+ *
+ *     public List<String> violations(SimulatedRing ring) {
+ *         return ring.members().size() >= 3 ? List.of() : List.of("only " + ring.members() + " remain");
+ *     }
+ * }
+ * }</pre>
+ *
  * <p>A scenario file lists custom invariants under {@code invariants:}. Each run has one instance, which is checked once
  * the ring has settled, and also periodically if the entry has {@code every:}. A ring has <em>settled</em> when no fault is
  * active, all operations have ended and gossip has converged.

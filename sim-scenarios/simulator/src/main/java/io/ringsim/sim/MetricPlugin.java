@@ -7,6 +7,26 @@ import io.ringsim.plugin.Plugin;
  * A custom metric. A scenario file selects it under {@code metrics:}, and can then use its {@link #name} like that of a
  * built-in metric: in expectations, conditions, baselines, CSV and plots.
  *
+ * <pre>{@code
+ * class Members implements MetricPlugin {
+ *     public String name() {
+ *         return "members";
+ *     }
+ *
+ *     public Metric.Unit unit() {
+ *         return Metric.Unit.COUNT;
+ *     }
+ *
+ *     public String description() {
+ *         return "Members of the ring";
+ *     }
+ *
+ *     public double measure(SimulatedRing ring) {
+ *         return ring.members().size();
+ *     }
+ * }
+ * }</pre>
+ *
  * <p>Each run has one instance, which is called on the thread that runs the ring. The run takes a sample at its start,
  * at its end, and every 10 virtual seconds of the timeline unless the entry has {@code every:}. The value of the metric
  * over a period is the last sample in it.

@@ -1,11 +1,18 @@
 package io.ringsim.sim;
 
-import io.ringsim.ring.Partitioner;
+import org.apiguardian.api.API;
 
 /**
  * A builder for a simple {@link SimulatedRing}: nodes n1, n2, ... in rack r1 of datacenter dc1, and one
  * keyspace {@code ks} with one table {@code t}. Obtain it from {@link SimulatedRing#ofNodes}. The defaults and the validation
  * are those of a scenario file. Each setter changes and returns this builder. Not thread-safe.
+ *
+ * <pre>{@code
+ * RingBuilder builder = SimulatedRing.ofNodes(6).racks(3).profile("4.1").rows(2_000).seed(7);
+ * try (var ring = builder.start()) {
+ *     ring.node("n1").decommission().await();
+ * }
+ * }</pre>
  */
 public interface RingBuilder {
     /**
@@ -13,18 +20,27 @@ public interface RingBuilder {
      *
      * @throws IllegalArgumentException if the count is less than 1
      */
+    @API(status = API.Status.INTERNAL)
     RingBuilder nodes(int count);
 
     /**
-     * Spreads the nodes over the racks r1, r2, ... The default is one rack.
+     * Adds a datacenter, whose node names continue the numbering.
+     *
+     * @param nodes the number of its initial members
+     * @throws IllegalArgumentException if the datacenter already exists
+     */
+    RingBuilder datacenter(String name, int nodes);
+
+    /**
+     * Spreads the nodes of each datacenter over the racks r1, r2, ... The default is one rack.
      *
      * @throws IllegalArgumentException if the count is less than 1
      */
     RingBuilder racks(int count);
 
     /**
-     * Sets the replication factor of the keyspace, which uses NetworkTopologyStrategy if the ring has several racks, and
-     * otherwise SimpleStrategy.
+     * Sets the replication factor in each datacenter. The keyspace uses NetworkTopologyStrategy if the ring has several racks
+     * or datacenters, and otherwise SimpleStrategy.
      *
      * @param factor at most the number of initial members; the default is 3, or that number if it is smaller
      */
@@ -33,11 +49,6 @@ public interface RingBuilder {
     /** Sets the number of tokens per node ({@code num_tokens}). The default is the profile's: 16 in {@code ringsim}. */
     RingBuilder numTokens(int perNode);
 
-    /** Sets the partitioner. The default is the profile's: Murmur3 in {@code ringsim}. */
-    default RingBuilder partitioner(Partitioner other) {
-        return set("ring.partitioner", other.name());
-    }
-
     /**
      * Sets the amount of size-only data on each node. The default is 1 GiB in 8 SSTables. Replaces
      * earlier {@link #rows}.
@@ -45,6 +56,15 @@ public interface RingBuilder {
      * @param size the size with a unit, such as {@code 20GiB}; {@link #start} validates it
      */
     RingBuilder dataPerNode(String size);
+
+    /**
+     * Makes the table store real rows of 100 bytes instead of only sizes. Workloads need real rows.
+     *
+     * @param count the number of rows in the whole table
+     */
+    default RingBuilder rows(int count) {
+        return rows(count, 100);
+    }
 
     /**
      * Makes the table store real rows instead of only sizes. Workloads need real rows.

@@ -2,16 +2,20 @@ package io.ringsim.sim;
 
 import io.ringsim.workload.History;
 import io.ringsim.workload.Workload;
-import java.util.List;
 
 /**
  * A handle to the clients of one workload, returned by {@link SimulatedRing#run(Workload)}. The clients write and read
  * while the ring runs, until the run ends or they are stopped. Not thread-safe. RingSim provides the only implementation.
+ *
+ * <pre>{@code
+ * void noWriteIsLost(SimulatedRing ring) {
+ *     RingClients clients = ring.clients(ConsistencyLevel.QUORUM);
+ *     ring.node("n1").decommission().await();
+ *     Assertions.assertEquals(0, clients.acknowledgedWritesLost());
+ * }
+ * }</pre>
  */
 public interface RingClients {
-    /** {@return the workload that the clients run} */
-    Workload workload();
-
     /**
      * Makes the clients send their next requests to the nodes of a datacenter, as the step {@code move-clients} does.
      * Returns immediately.
@@ -20,23 +24,11 @@ public interface RingClients {
      */
     void moveTo(String datacenter);
 
-    /** Stops the clients from sending new requests. Returns immediately; run the ring until {@link #isStopped} is true. */
+    /** Stops the clients from sending new requests. Returns immediately; open requests end as the ring runs. */
     void stop();
-
-    /** {@return whether the clients have stopped, so that only the final reads may follow} */
-    boolean isStopped();
-
-    /** Stops the clients, then reads every key a final time. Returns immediately; run the ring until {@link #isDone} is true. */
-    void finish();
-
-    /** {@return whether the final reads have finished} */
-    boolean isDone();
 
     /** {@return an immutable snapshot of all requests and responses so far} */
     History history();
-
-    /** {@return one message for each request that got no response although its coordinator was running throughout} */
-    List<String> unanswered();
 
     /**
      * Ends all workloads and counts the lost writes of this one, as {@code acknowledged_writes_lost} does in a scenario

@@ -1,8 +1,6 @@
 package io.ringsim.sim;
 
-import akka.actor.typed.ActorRef;
 import io.ringsim.node.Mode;
-import io.ringsim.node.Node;
 import io.ringsim.operation.Cleanup;
 import io.ringsim.operation.Decommission;
 import io.ringsim.operation.Repair;
@@ -13,13 +11,24 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * A handle to one node of a {@link SimulatedRing}, used to run operations and inject faults. The handle and the node's
- * disk survive crashes and restarts. Methods that start an operation return immediately; run the ring to make progress.
- * Not thread-safe. RingSim provides the only implementation.
+ * disk survive crashes and restarts. Not thread-safe. RingSim provides the only implementation.
+ *
+ * <pre>{@code
+ * void replaceADeadNode(SimulatedRing ring) {
+ *     ring.node("n3").crash();
+ *     ring.runFor(Duration.ofMinutes(1));
+ *     ring.add("n7").replace("n3").await();
+ * }
+ * }</pre>
+ *
+ * <p>The methods that start an operation are short forms of {@link SimulatedRing#operate}. They return immediately; run the ring
+ * to make progress. An operation of a node that is down is refused.
+ *
+ * <p>A node from {@link SimulatedRing#add} starts with its bootstrap or replacement. Until then, the methods that inject a
+ * fault, {@link #start}, {@link #restart} and {@link #resumeOperation} throw an {@link IllegalStateException}.
  */
 public interface SimulatedNode {
     /** {@return the node's name} */
@@ -43,29 +52,20 @@ public interface SimulatedNode {
     /** {@return whether the node is paused} */
     boolean isPaused();
 
-    /** {@return whether workloads use the node as a coordinator} After a restart, gossip must settle first. */
-    boolean acceptsClients();
-
     /** {@return whether the node accepts clients, and every other running member marks it up} */
     boolean isUp();
 
     /** {@return the number of times the process has been started} */
     int starts();
 
-    /** {@return the node's current or most recent operation, or empty if it has had none} */
-    Optional<RunningOperation> operation();
-
     /**
-     * Starts any operation on this node.
-     *
-     * @throws IllegalStateException if the node is not running, or the request alters the keyspace of a workload
+     * Starts any operation, as {@link SimulatedRing#operate} does, but on this node. This selects the coordinator of a
+     * removal or an assassination. Any other request is refused unless it is for this node.
      */
     RunningOperation operate(Request request);
 
     /**
      * Starts a bootstrap, which streams the node's data and joins the ring. A failed bootstrap resumes where it stopped.
-     *
-     * @throws IllegalStateException if the node is not running
      */
     RunningOperation bootstrap();
 
@@ -73,12 +73,10 @@ public interface SimulatedNode {
      * Starts replacing a dead member: this node takes over its tokens and streams its data. A failed replacement
      * resumes where it stopped. A node that lost its disk can replace itself.
      *
-     * <p>Add this node in the member's datacenter and rack. Profile {@code ringsim} refuses a replacement from another
-     * location if that would change the replicas of other nodes' ranges.
+     * <p>A node that was added without a rack takes the member's datacenter and rack. Profile {@code ringsim} refuses a
+     * replacement from another location if that would change the replicas of other nodes' ranges.
      *
      * @param dead the name of the dead member
-     * @throws IllegalArgumentException if the ring has no node with that name
-     * @throws IllegalStateException if this node is not running
      */
     RunningOperation replace(String dead);
 
@@ -86,43 +84,31 @@ public interface SimulatedNode {
      * Resumes the last bootstrap, replacement or decommission where it stopped. Profiles 0.6 and 2.1 stream all ranges
      * again, and profile 5.0 refuses to resume a join. If a restart has already repeated the join, this method returns
      * that attempt.
-     *
-     * @throws IllegalStateException if the node is not running
      */
     RunningOperation resumeOperation();
 
     /**
      * Starts a decommission, as {@code nodetool decommission} does. A failed decommission resumes where it stopped.
      * To force it, pass {@code Decommission.of(name).withForce()} to {@link #operate}.
-     *
-     * @throws IllegalStateException if the node is not running
      */
     default RunningOperation decommission() {
         return operate(new Decommission(id(), false));
     }
 
     /**
-     * Starts removing a dead member, as {@code nodetool removenode} does. The operation completes when the member's
-     * ranges have been re-replicated.
-     *
-     * @param dead the name of the member to remove
-     * @throws IllegalArgumentException if the ring has no node with that name
-     * @throws IllegalStateException if this node is not running
+     * Starts removing this node, which must be dead, as {@code nodetool removenode} does on any running member. The operation
+     * completes when the node's ranges have been re-replicated.
      */
-    RunningOperation remove(String dead);
+    RunningOperation remove();
 
     /**
-     * Forces the removal that this node coordinates to complete without waiting for streaming, as {@code nodetool
-     * removenode force} does. If the node coordinates no removal, the refusal fails the run.
-     *
-     * @throws IllegalStateException if the node is not running
+     * Forces the {@linkplain #remove removal} of this node to complete without waiting for streaming, as {@code nodetool
+     * removenode force} does. If no such removal is running, the refusal fails the run.
      */
     void forceRemoval();
 
     /**
      * Starts a full repair of all ranges of the node, as {@code nodetool repair -full} does.
-     *
-     * @throws IllegalStateException if the node is not running
      */
     default RunningOperation repair() {
         return operate(new Repair(id(), RepairOptions.ALL));
@@ -130,8 +116,6 @@ public interface SimulatedNode {
 
     /**
      * Starts deleting the data of ranges that the node no longer replicates, as {@code nodetool cleanup} does.
-     *
-     * @throws IllegalStateException if the node is not running
      */
     default RunningOperation cleanup() {
         return operate(new Cleanup(id()));
@@ -143,19 +127,8 @@ public interface SimulatedNode {
      *
      * @param downtime the virtual time between the stop and the start of the process
      * @throws IllegalArgumentException if the downtime is negative
-     * @throws IllegalStateException if the node is not running
      */
     RunningOperation restart(Duration downtime);
-
-    /**
-     * Sends the node any command that has exactly one reply. Returns immediately. The command is not a step of the
-     * scenario, so the checks do not allow for its effects; start operations with {@link #operate}.
-     *
-     * @param outcome the type of the reply
-     * @param request creates the command from the reply address
-     * @throws IllegalStateException if the node is not running
-     */
-    <T> ClientRequest<T> ask(Class<T> outcome, Function<ActorRef<? super T>, Node.Command> request);
 
     /**
      * Pauses the process, as a long GC pause does, until {@link #resume} or {@link #crash}. Messages to and from the

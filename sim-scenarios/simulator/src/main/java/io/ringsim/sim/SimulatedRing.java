@@ -3,27 +3,28 @@ package io.ringsim.sim;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.metric.Metric;
 import io.ringsim.node.Node;
+import io.ringsim.operation.Operation;
+import io.ringsim.operation.Request;
 import io.ringsim.ring.Keyspace;
-import io.ringsim.ring.Location;
-import io.ringsim.ring.NodeId;
-import io.ringsim.ring.Token;
 import io.ringsim.runtime.Simulation;
+import io.ringsim.streaming.SessionMessage;
 import io.ringsim.workload.Workload;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.SortedMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.apiguardian.api.API;
 
 /**
  * A complete ring in one deterministic simulation: real node actors and subsystems on a simulated network and simulated
  * disks. Time is virtual, and the same seed always produces the same run.
  *
  * <pre>{@code
- * try (var ring = SimulatedRing.ofNodes(5).replicationFactor(3).seed(seed).start()) {
+ * try (var ring = SimulatedRing.ofNodes(5).replicationFactor(3).seed(7).start()) {
  *     ring.add("n6").bootstrap().await();
  *     ring.settle();
  *     ring.expect(Invariant.viewsAgree(), Invariant.replicasHoldTheirRanges());
@@ -59,15 +60,16 @@ public interface SimulatedRing extends AutoCloseable {
     }
 
     /**
-     * Adds and starts a node with an empty disk and its datacenter's number of tokens, in the rack that has the fewest
-     * nodes. The node is not a member until it {@linkplain SimulatedNode#bootstrap bootstraps}.
+     * Adds a node with an empty disk and its datacenter's number of tokens. Its process starts when it
+     * {@linkplain SimulatedNode#bootstrap bootstraps}, in the rack that now has the fewest nodes, or when it
+     * {@linkplain SimulatedNode#replace replaces} a dead member, in that member's rack.
      *
      * @throws IllegalArgumentException if the name is already in use, or the ring has several datacenters
      */
     SimulatedNode add(String name);
 
     /**
-     * Adds and starts a node in the given rack, as {@link #add(String)} does. A new datacenter must have been declared,
+     * Adds a node in the given rack, as {@link #add(String)} does. A new datacenter must have been declared,
      * as with {@code set("ring.datacenters.dc2", "{ nodes: 0, racks: [r1] }")}.
      *
      * @throws IllegalArgumentException if the name is already in use, or the ring has no such datacenter or rack
@@ -75,31 +77,11 @@ public interface SimulatedRing extends AutoCloseable {
     SimulatedNode add(String name, String datacenter, String rack);
 
     /**
-     * Adds and starts a node with the given tokens, as {@link #add(String)} does.
-     *
-     * @param tokens the tokens that it will bootstrap with
-     * @throws IllegalArgumentException if the name is already in use, or the ring has no such datacenter or rack
-     */
-    SimulatedNode add(NodeId id, Location location, List<Token> tokens);
-
-    /**
      * {@return the node with the given name, such as {@code n1}}
      *
      * @throws IllegalArgumentException if the node does not exist
      */
-    default SimulatedNode node(String name) {
-        return node(new NodeId(name));
-    }
-
-    /**
-     * {@return the node with the given ID}
-     *
-     * @throws IllegalArgumentException if the node does not exist
-     */
-    SimulatedNode node(NodeId id);
-
-    /** {@return the node with the given ID, or empty if it has not been added} */
-    Optional<SimulatedNode> find(NodeId id);
+    SimulatedNode node(String name);
 
     /** {@return an immutable snapshot of all nodes ever added, including those that are down or have left, ordered by name} */
     Collection<SimulatedNode> nodes();
@@ -123,7 +105,20 @@ public interface SimulatedRing extends AutoCloseable {
      */
     List<Keyspace> keyspaces();
 
-    /** {@return an immutable snapshot of all operations so far, oldest first} */
+    /**
+     * Starts any operation, as {@code RingHost.operate} does on a host. Returns immediately. The operation becomes a step
+     * of the scenario, and so of its lock file.
+     *
+     * <p>A bootstrap, join or replacement creates its node at the request's location. If it asks for a number of tokens,
+     * they are allocated during this call. A crashed node that replaces itself starts with an empty disk. Any running
+     * member coordinates the removal of a dead node; {@link SimulatedNode#operate} chooses one.
+     *
+     * <p>A request that cannot run has the outcome {@link Operation.Refused}: for example, if its node is unknown or down,
+     * if it contradicts the node's location or earlier join, or if it names a directory outside the simulation.
+     */
+    RunningOperation operate(Request request);
+
+    /** {@return an immutable snapshot of all operations that have reached a node so far, oldest first} */
     List<RunningOperation> operations();
 
     /**
@@ -150,19 +145,7 @@ public interface SimulatedRing extends AutoCloseable {
      *     coordinators is not a node of this ring
      * @throws IllegalStateException if an earlier workload has the same name or keys
      */
-    default RingClients run(Workload workload) {
-        workload.policy().coordinators().forEach(this::node);
-        return run(workload, List.of());
-    }
-
-    /**
-     * Starts workload clients whose keys may also lie on the tokens of nodes that will join later. Returns immediately.
-     *
-     * @param joining the tokens of the nodes that will join
-     * @throws IllegalArgumentException if the workload's table is not a row table of this ring
-     * @throws IllegalStateException if an earlier workload has the same name or keys
-     */
-    RingClients run(Workload workload, List<Token> joining);
+    RingClients run(Workload workload);
 
     /**
      * Partitions the network between two nodes, in both directions. Both still reach all other nodes; see {@link #isolate}.
@@ -260,15 +243,18 @@ public interface SimulatedRing extends AutoCloseable {
     void expect(Invariant... invariants);
 
     /** {@return the violations of {@link Invariant#viewsAgree} at this moment, as an immutable list of messages} */
+    @API(status = API.Status.INTERNAL)
     List<String> viewDifferences();
 
     /** {@return the violations of {@link Invariant#replicasHoldTheirRanges} at this moment, as an immutable list of messages} */
     List<String> missingData();
 
     /** {@return the violations of {@link Invariant#onlyReplicasHoldData} at this moment, as an immutable list of messages} */
+    @API(status = API.Status.INTERNAL)
     List<String> foreignData();
 
     /** {@return the violations of {@link Invariant#replicasAgree} at this moment, as an immutable list of messages} */
+    @API(status = API.Status.INTERNAL)
     List<String> replicaDifferences();
 
     /**
@@ -297,6 +283,18 @@ public interface SimulatedRing extends AutoCloseable {
 
     /** Registers a listener for all future node events. */
     void listen(RingListener listener);
+
+    /**
+     * Registers a watcher for the future Prepare, File, Retry and Complete messages of all stream sessions, as
+     * {@code RingHost.WatchSessions} does on a host. Each message is reported by its sender, and again by its receiver if it
+     * arrives. Watching does not change the run.
+     *
+     * <p>A profile has the messages of its protocol: 0.6 has no Complete, and from 4.0 on only the end that did not initiate the
+     * session sends one.
+     *
+     * @param watcher the watcher, which is called on the thread that runs the ring, and may only read the ring
+     */
+    void watchSessions(Consumer<? super SessionMessage> watcher);
 
     /** {@return the virtual time since all initial members were up} */
     Duration now();

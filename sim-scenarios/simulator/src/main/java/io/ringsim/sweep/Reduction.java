@@ -79,11 +79,11 @@ enum Reduction {
         for (int clients = 1; clients < whole.clients(); clients *= 2) {
             int fewer = clients;
             var rate = whole.rate().map(all -> Math.ceil(all * fewer / whole.clients()));
-            candidates.add(replaced.apply(List.of(whole.with(clients, rate))));
+            candidates.add(replaced.apply(List.of(whole.withClients(clients).withRate(rate))));
         }
         for (int keys = 1; keys < whole.keys().count(); keys *= 4) {
             var fewer = new KeyChoice(keys, whole.keys().spread());
-            candidates.add(replaced.apply(List.of(whole.with(fewer))));
+            candidates.add(replaced.apply(List.of(whole.withKeys(fewer))));
         }
         return candidates;
     }

@@ -58,10 +58,7 @@ public final class RingScenario implements Extension {
      * @throws IllegalArgumentException if the datacenter already exists
      */
     public RingScenario datacenter(String name, int nodes) {
-        if (template.datacenters().containsKey(name)) {
-            throw new IllegalArgumentException("datacenter " + name + " already exists; choose another name");
-        }
-        return new RingScenario(template.datacenter(name, nodes), seeds);
+        return new RingScenario(template.addDatacenter(name, nodes), seeds);
     }
 
     /**

@@ -12,6 +12,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Runs a test method once per seed, each time on a new ring of the class's {@link RingScenario}. The method and its
  * {@code @BeforeEach} and {@code @AfterEach} methods may declare a {@link io.ringsim.sim.SimulatedRing} parameter.
  *
+ * <pre>{@code
+ * public @RingTest void aNodeJoins(SimulatedRing ring) {
+ *     ring.add("n6").bootstrap().await();
+ *     Assertions.assertEquals(6, ring.members().size());
+ * }
+ * }</pre>
+ *
  * <p>After the test, running operations and timed faults end, the ring settles, and all invariants are checked. A
  * failure names the seed, the command that repeats it, and {@code target/ringsim/CLASS/METHOD/SEED/report.html}.
  *

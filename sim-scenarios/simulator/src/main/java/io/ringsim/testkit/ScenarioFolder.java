@@ -29,6 +29,12 @@ import org.junit.jupiter.api.DynamicTest;
  * Scenario files as dynamic tests, one for each file, variant and seed. Obtain it from {@link RingScenario#files}. Immutable and
  * thread-safe.
  *
+ * <pre>{@code
+ * public @TestFactory java.util.stream.Stream<DynamicTest> scenarios() {
+ *     return RingScenario.files("src/test/scenarios").seeds(20).tests();
+ * }
+ * }</pre>
+ *
  * <p>The system properties {@code ringsim.seed} and {@code ringsim.seeds} select seeds as for a {@link RingTest}, and
  * {@code ringsim.scenario} selects one file by its path. Each can also be an environment variable, such as
  * {@code RINGSIM_SCENARIO}.

@@ -14,7 +14,7 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record History(
-        Workload workload,
+        @API(status = API.Status.INTERNAL) Workload workload,
         @API(status = API.Status.INTERNAL) List<MeasuredRequest> requests,
         @API(status = API.Status.INTERNAL) List<String> keys,
         @API(status = API.Status.INTERNAL) List<Attempt> attempts,

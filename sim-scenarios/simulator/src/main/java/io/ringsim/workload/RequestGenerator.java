@@ -9,6 +9,19 @@ import org.apiguardian.api.API;
  * The plug-in interface for workloads, selected by {@code workload.generator}. It decides what one client sends, and
  * RingSim paces, retries, records and checks the requests. Each client has its own instance, which is called on the
  * simulation's thread.
+ *
+ * <pre>{@code
+ * class MostlyReads implements RequestGenerator {
+ *     public String name() {
+ *         return "mostly-reads";
+ *     }
+ *
+ *     public WorkloadRequest next(RequestGenerator.Client client) {
+ *         int key = client.randomKey();
+ *         return client.random().nextInt(10) == 0 ? client.write(key) : client.read(key);
+ *     }
+ * }
+ * }</pre>
  */
 @API(status = API.Status.EXPERIMENTAL)
 public interface RequestGenerator extends Plugin {

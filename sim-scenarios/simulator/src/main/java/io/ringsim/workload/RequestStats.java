@@ -122,15 +122,15 @@ public record RequestStats(
         return count == 0 ? 0 : (double) failed / count;
     }
 
-    /** {@return the same as {@link #p50}} */
+    /** A second name of {@link #p50} in JSON results. */
     @JsonProperty
-    public Duration median() {
+    Duration median() {
         return p50;
     }
 
-    /** {@return the same as {@link #max}} */
+    /** A second name of {@link #max} in JSON results. */
     @JsonProperty
-    public Duration longest() {
+    Duration longest() {
         return max;
     }
 }

@@ -17,6 +17,15 @@ import org.immutables.value.Value;
  * The client load on a ring: the table, the request mix and rate, and the consistency levels. Start from {@link #on}.
  * Immutable and thread-safe.
  *
+ * <pre>{@code
+ * void runClients(SimulatedRing ring) {
+ *     ring.run(Workload.on("ks", "t")
+ *             .withClients(10)
+ *             .withRate(200)
+ *             .withConsistency(ConsistencyLevel.QUORUM, ConsistencyLevel.ONE));
+ * }
+ * }</pre>
+ *
  * @param table the table to use, which must store real rows
  * @param clients the number of clients, at least 1
  * @param rate the total rate of all clients, whose stages begin when they start; a constant 0 for a closed loop without pauses
@@ -28,9 +37,9 @@ import org.immutables.value.Value;
  * @param policy how the clients choose coordinators and retry failed requests
  * @param equalTimestamps the probability that a write reuses the key and timestamp of the client's previous write, from
  *     0 to 1
- * @param clockSkew the greatest offset of a client's clock, from 0 to {@link #CLOCK_SKEW_MAX}. Every second client takes
+ * @param clockSkew the greatest offset of a client's clock, from 0 to one day. Every second client takes
  *     timestamps from its own clock, which is ahead or behind by a random part of this; the others use the coordinator's.
- * @param valueBytes the size of the values that a write stores under one key, in bytes; at least {@link #VALUE_BYTES_MIN}
+ * @param valueBytes the size of the values that a write stores under one key, in bytes; at least 8
  * @param duration the minimum virtual time for which a scenario runs the clients
  * @param requests the maximum total number of requests, after which the clients stop; at least 1
  * @param generator creates a custom request generator for each client; if empty, the clients follow the mix
@@ -50,25 +59,28 @@ public record Workload(
         KeyChoice keys,
         List<ConsistencyLevel> writeLevels,
         List<ConsistencyLevel> readLevels,
-        Duration timeout,
+        @API(status = API.Status.INTERNAL) Duration timeout,
         ClientPolicy policy,
-        double equalTimestamps,
+        @API(status = API.Status.INTERNAL) double equalTimestamps,
         Duration clockSkew,
-        int valueBytes,
+        @API(status = API.Status.INTERNAL) int valueBytes,
         Duration duration,
-        long requests,
-        Optional<Supplier<RequestGenerator>> generator,
+        @API(status = API.Status.INTERNAL) long requests,
+        @API(status = API.Status.INTERNAL) Optional<Supplier<RequestGenerator>> generator,
         String name,
         Optional<String> datacenter,
         Arrivals arrivals,
         Transport transport) {
     /** The name of a workload that has not been given one. */
+    @API(status = API.Status.INTERNAL)
     public static final String DEFAULT_NAME = "default";
 
     /** The value of {@link #requests} with which the clients run until they are stopped. */
+    @API(status = API.Status.INTERNAL)
     public static final long UNLIMITED = Integer.MAX_VALUE;
 
     /** The greatest {@link #clockSkew}. */
+    @API(status = API.Status.INTERNAL)
     public static final Duration CLOCK_SKEW_MAX = Duration.ofDays(1);
 
     /** The types of the requests of {@link Mix#statements} to rows. A type is repeated to make it more frequent. */
@@ -111,6 +123,7 @@ public record Workload(
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(12);
 
     /** The minimum value size, in bytes. Each value starts with the number of its write. */
+    @API(status = API.Status.INTERNAL)
     public static final int VALUE_BYTES_MIN = Long.BYTES;
 
     /**
@@ -220,25 +233,27 @@ public record Workload(
     }
 
     /**
-     * {@return a copy with the given number of clients and request rate}
+     * {@return a copy with the given number of clients, which share the rate}
      *
-     * @param otherClients the number of clients; at least 1
-     * @param otherRate the total requests per second; 0 for no pauses
-     * @throws IllegalArgumentException if a value is out of range
+     * @throws IllegalArgumentException if the count is less than 1
      */
-    public Workload with(int otherClients, double otherRate) {
-        return with(otherClients, RequestRate.of(otherRate));
+    public Workload withClients(int count) {
+        return copy().clients(count).build();
     }
 
     /**
-     * {@return a copy with the given number of clients and a rate that can have stages}
+     * {@return a copy with a constant request rate}
      *
-     * @param otherClients the number of clients; at least 1
-     * @param otherRate the total rate of all clients
-     * @throws IllegalArgumentException if there is no client
+     * @param perSecond the total requests per second of all clients; 0 for no pauses
+     * @throws IllegalArgumentException if the rate is negative
      */
-    public Workload with(int otherClients, RequestRate otherRate) {
-        return copy().clients(otherClients).rate(otherRate).build();
+    public Workload withRate(double perSecond) {
+        return withRate(RequestRate.of(perSecond));
+    }
+
+    /** {@return a copy with a total rate of all clients that can have stages} */
+    public Workload withRate(RequestRate other) {
+        return copy().rate(other).build();
     }
 
     /**
@@ -246,17 +261,17 @@ public record Workload(
      *
      * @param other the number and distribution of the keys
      */
-    public Workload with(KeyChoice other) {
+    public Workload withKeys(KeyChoice other) {
         return copy().keys(other).build();
     }
 
     /** {@return a copy with the given routing and retries} */
-    public Workload with(ClientPolicy other) {
+    public Workload withPolicy(ClientPolicy other) {
         return copy().policy(other).build();
     }
 
     /** {@return a copy with the given proportions of the request kinds} */
-    public Workload with(Mix other) {
+    public Workload withMix(Mix other) {
         return copy().mix(other).build();
     }
 
@@ -307,7 +322,7 @@ public record Workload(
      * {@return a copy in which the clocks of every second client are skewed}
      *
      * @param greatest the greatest offset of a clock, in either direction; zero for exact clocks
-     * @throws IllegalArgumentException if the offset is negative or above {@link #CLOCK_SKEW_MAX}
+     * @throws IllegalArgumentException if the offset is negative or above one day
      */
     public Workload withClockSkew(Duration greatest) {
         return copy().clockSkew(greatest).build();

@@ -9,12 +9,15 @@ import org.apiguardian.api.API;
 @API(status = API.Status.EXPERIMENTAL)
 public sealed interface WorkloadRequest {
     /** {@return the request's number, unique within a workload} */
+    @API(status = API.Status.INTERNAL)
     long number();
 
     /** {@return the index of the key in {@link History#keys}} */
+    @API(status = API.Status.INTERNAL)
     int key();
 
     /** {@return the consistency level} */
+    @API(status = API.Status.INTERNAL)
     ConsistencyLevel level();
 
     /**

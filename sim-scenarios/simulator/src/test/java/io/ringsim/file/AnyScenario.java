@@ -409,6 +409,9 @@ final class AnyScenario {
                             case NODES -> node.value();
                             case NAME -> "1e3";
                             case TIME -> "1h";
+                            case RANGE ->
+                                ring.partitioner().randomToken(random) + ".."
+                                        + ring.partitioner().randomToken(random);
                         });
             }
         }

@@ -30,7 +30,7 @@ class QuorumTest {
     private static final int SEEDS = 50;
     private static final int FAULTS = 2;
     static final Workload CLIENTS =
-            Workload.on(new TableId("ks", "t")).with(5, 8).with(new KeyChoice(8, KeyChoice.Spread.UNIFORM));
+            Workload.on(new TableId("ks", "t")).withRate(8).withKeys(new KeyChoice(8, KeyChoice.Spread.UNIFORM));
     private static final Duration SETTLING = Duration.ofSeconds(10);
 
     /** The faults, which are injected one at a time. */

@@ -11,8 +11,6 @@ import io.ringsim.input.Source;
 import io.ringsim.operation.Alter;
 import io.ringsim.operation.Repair;
 import io.ringsim.operation.RepairOptions;
-import io.ringsim.ring.Location;
-import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.verdict.Check;
 import java.nio.file.Path;
@@ -70,8 +68,7 @@ class AlteredClientsTest {
                 scenario(3, "workload: { dc: dc1, consistency: LOCAL_ONE, rate: 2/s, keys: { count: 4 }, for: 1s }");
         try (var run = new ScriptedRun(scenario, 1, RunListener.SILENT)) {
             var ring = run.ring();
-            assertThatThrownBy(() -> ring.add(new NodeId("n4"), new Location("dc3", "rack1"), List.of()))
-                    .hasMessageContaining("dc3: { nodes: 0 }");
+            assertThatThrownBy(() -> ring.add("n4", "dc3", "rack1")).hasMessageContaining("dc3: { nodes: 0 }");
             assertThatThrownBy(() -> ring.clients().moveTo("dc2")).hasMessageContaining("dc2 has no nodes");
 
             var node = ring.add("n4", "dc2", "rack1");

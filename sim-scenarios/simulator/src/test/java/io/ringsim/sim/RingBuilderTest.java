@@ -57,7 +57,7 @@ class RingBuilderTest {
         var random = Partitioner.named("RandomPartitioner");
         try (var ring = SimulatedRing.ofNodes(4)
                 .racks(3)
-                .partitioner(random)
+                .set("ring.partitioner", random.name())
                 .set("model.token_allocator", "random")
                 .numTokens(2)
                 .start()) {

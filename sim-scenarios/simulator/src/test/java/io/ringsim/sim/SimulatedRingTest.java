@@ -16,6 +16,7 @@ import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.operation.Alter;
 import io.ringsim.operation.Join;
+import io.ringsim.operation.Operation;
 import io.ringsim.run.ScriptedRun;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -100,17 +101,17 @@ class SimulatedRingTest {
     @Test
     void anOperationThatIsRunningAtCloseMayFail() {
         var ring = small(4).start();
-        var removal = ring.node("n1").remove("n2");
+        var removal = ring.node("n2").remove();
 
         ring.close();
 
-        assertThat(removal.isBegun()).isFalse();
+        assertThat(removal.outcome()).containsInstanceOf(Operation.Refused.class);
     }
 
     @Test
     void closeReportsAnOperationThatFailedUnnoticed() {
         var ring = small(4).start();
-        ring.node("n1").remove("n2");
+        ring.node("n2").remove();
         ring.runFor(ofSeconds(10));
 
         assertThatThrownBy(ring::close).hasMessageContaining("remove n2 refused");
@@ -194,10 +195,10 @@ class SimulatedRingTest {
         try (var ring = small(5).profile("4.1").start()) {
             ring.node("n2").crash();
             ring.runFor(ofMinutes(1));
-            var removal = ring.node("n1").remove("n2");
+            var removal = ring.node("n2").remove();
             ring.runFor(ofSeconds(1));
 
-            ring.node("n1").forceRemoval();
+            ring.node("n2").forceRemoval();
             ring.await("the removal", removal::isDone, ofMinutes(5));
 
             assertThat(removal.outcome().orElseThrow().reason()).contains("did not confirm");

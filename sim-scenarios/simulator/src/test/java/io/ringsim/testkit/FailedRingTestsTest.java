@@ -57,12 +57,12 @@ class FailedRingTestsTest {
             var joining = ring.add("n5").bootstrap();
             joining.awaitPercent(30);
             ring.node("n5").crash();
-            ring.runUntil(() -> joining.isCompleted() || joining.isDone(), ofSeconds(1));
+            ring.runUntil(() -> joining.outcome().isPresent(), ofSeconds(1));
         }
 
         @RingTest
         void awaits(SimulatedRing ring) {
-            ring.node("n1").remove("n2").await();
+            ring.node("n2").remove().await();
         }
 
         @RingTest

@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ringsim.node.Node;
 import io.ringsim.operation.Cleanup;
+import io.ringsim.operation.Operation;
+import io.ringsim.operation.StreamRanges;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.SimulationSettings;
@@ -31,9 +33,9 @@ class RingScenarioTest {
     void anExpectedFailureCanBeResumed(SimulatedRing ring) {
         var joining = ring.add("n5").bootstrap();
         joining.awaitPercent(30);
-        assertThat(joining.bytesReceived()).isBetween(1L, joining.progress().total() - 1);
+        assertThat(joining.bytesReceived()).isBetween(1L, joining.bytesTotal() - 1);
         ring.node("n5").crash().lasting(ofSeconds(5));
-        assertThat(joining.awaitFailure()).contains("n5 crashed");
+        assertThat(joining.awaitFailure().reason()).contains("n5 crashed");
         ring.runFor(ofMinutes(3));
 
         ring.node("n5").resumeOperation().await();
@@ -43,10 +45,10 @@ class RingScenarioTest {
 
     @RingTest
     void aFailureThatTheTestInspectedOrCaughtIsAccepted(SimulatedRing ring) {
-        assertThatThrownBy(ring.node("n1").remove("n2")::await).hasMessageContaining("remove n2 was refused");
-        var again = ring.node("n1").remove("n3");
+        assertThatThrownBy(ring.node("n2").remove()::await).hasMessageContaining("remove n2 was refused");
+        var again = ring.node("n3").remove();
         ring.await("the refusal", again::isDone, ofMinutes(1));
-        assertThat(again.isCompleted()).isFalse();
+        assertThat(again.outcome()).containsInstanceOf(Operation.Refused.class);
     }
 
     @RingTest
@@ -58,7 +60,7 @@ class RingScenarioTest {
         ring.settle();
         ring.node("n3").crash();
         ring.runFor(ofMinutes(1));
-        ring.node("n1").remove("n3").await();
+        ring.node("n3").remove().await();
 
         assertThat(ring.members()).containsExactly("n1", "n4", "n5");
     }
@@ -74,7 +76,7 @@ class RingScenarioTest {
     void aSingleRemovalMayStreamARangeFromSeveralReplicas(SimulatedRing ring) {
         ring.node("n2").crash();
         ring.runFor(ofMinutes(1));
-        ring.node("n1").remove("n2").await();
+        ring.node("n2").remove().await();
     }
 
     @RingTest
@@ -143,6 +145,31 @@ class RingScenarioTest {
 
             assertThat(ring.clients(QUORUM).acknowledgedWritesLost()).isZero();
             assertThatThrownBy(() -> ring.clients(QUORUM)).hasMessageContaining("already been started");
+        }
+    }
+
+    @Nested
+    class WithRacks {
+        @RegisterExtension
+        static final RingScenario RACKS = RingScenario.ofNodes(6).racks(3).seeds(1);
+
+        @RingTest
+        void aReplacementTakesTheRackOfTheDeadNode(SimulatedRing ring) {
+            ring.node("n3").crash();
+            ring.runFor(ofMinutes(1));
+            var replacement = ring.add("n7");
+            replacement.replace("n3").await();
+
+            assertThat(replacement.location()).isEqualTo(ring.node("n3").location());
+            assertThat(ring.missingData()).isEmpty();
+        }
+
+        @RingTest
+        void aNodeStreamsItsRangesToAnotherReplica(SimulatedRing ring) {
+            var outcome =
+                    ring.node("n2").operate(StreamRanges.of("n2", "n3", "ks")).await();
+
+            assertThat(outcome.sessions()).isNotEmpty();
         }
     }
 

@@ -49,8 +49,15 @@ import picocli.CommandLine.Spec;
         })
 public final class PlanCommand implements Callable<Integer> {
     /** The operations that have no subcommand. Scenarios and {@code admin} run them. */
-    private static final List<String> WITHOUT_SUBCOMMAND =
-            List.of("flush", "drain", "assassinate", "unsafe-recover", "snapshot", "clear-snapshot", "load-snapshot");
+    private static final List<String> WITHOUT_SUBCOMMAND = List.of(
+            "flush",
+            "drain",
+            "assassinate",
+            "unsafe-recover",
+            "snapshot",
+            "clear-snapshot",
+            "load-snapshot",
+            "stream-ranges");
 
     private final Shell shell;
 

@@ -123,7 +123,7 @@ public final class ConfigurationGenerator {
                 case TOKEN_ALLOCATOR -> withAllocator(scenario, own);
                 case REPLICATION -> withReplication(scenario, own);
                 case CONSISTENCY -> withLevels(scenario, own);
-                case REQUESTS -> withWorkloads(scenario, workload -> workload.with(subset(workload.mix(), own)));
+                case REQUESTS -> withWorkloads(scenario, workload -> workload.withMix(subset(workload.mix(), own)));
                 case CLOCK_SKEW ->
                     withWorkloads(
                             scenario, workload -> workload.withClockSkew(Duration.ofSeconds(own.pick(SKEW_SECONDS))));

@@ -73,7 +73,7 @@ final class DenseSeeds {
         var rate = new RequestRate(List.of(new Stage(busy, busy, duration), new Stage(quiet, quiet, duration)));
         var keys = new KeyChoice(
                 Math.min(workload.keys().count(), KEYS_MAX), workload.keys().spread());
-        return workload.with(workload.clients(), rate).with(keys).lasting(duration);
+        return workload.withRate(rate).withKeys(keys).lasting(duration);
     }
 
     private static KeyspaceSpec compress(KeyspaceSpec keyspace) {

@@ -72,9 +72,8 @@ record Client(
     Workload workload(String keyspace, String name) {
         var workload = Workload.on(keyspace, table).named(name);
         var mixed = switch (requests) {
-            case "reads and writes" -> workload.with(workload.clients(), rate).with(mix(0.5, 0));
-            case "conditional writes" ->
-                workload.with(workload.clients(), CONDITIONAL_RATE).with(mix(0.5, 1));
+            case "reads and writes" -> workload.withRate(rate).withMix(mix(0.5, 0));
+            case "conditional writes" -> workload.withRate(CONDITIONAL_RATE).withMix(mix(0.5, 1));
             default -> throw new IllegalArgumentException("a client cannot keep sending " + requests);
         };
         return complete(mixed, Workload.UNLIMITED, Optional.empty());
@@ -82,8 +81,8 @@ record Client(
 
     /** Returns a workload that writes each of so many rows once. */
     Workload writing(long rows, String keyspace, String name) {
-        var workload = Workload.on(keyspace, table).named(name).with(1, rate);
-        return complete(workload.with(mix(1, 0)), rows, Optional.of(NextRow::new));
+        var workload = Workload.on(keyspace, table).named(name).withClients(1).withRate(rate);
+        return complete(workload.withMix(mix(1, 0)), rows, Optional.of(NextRow::new));
     }
 
     private static Workload.Mix mix(double writes, double adds) {

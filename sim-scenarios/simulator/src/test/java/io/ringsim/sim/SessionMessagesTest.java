@@ -1,0 +1,93 @@
+package io.ringsim.sim;
+
+import static io.ringsim.streaming.SessionMessage.Type.COMPLETE;
+import static io.ringsim.streaming.SessionMessage.Type.FILE;
+import static io.ringsim.streaming.SessionMessage.Type.PREPARE;
+import static io.ringsim.streaming.SessionMessage.Type.RETRY;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import io.ringsim.operation.StreamRanges;
+import io.ringsim.spi.RangeStreamer.Direction;
+import io.ringsim.streaming.SessionMessage;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SessionMessagesTest {
+    private static RingBuilder oneFile(String profile) {
+        return SimulatedRing.ofNodes(3)
+                .profile(profile)
+                .set("keyspaces.ks.tables.t", "{ data_per_node: 10MiB, sstables: 1 }");
+    }
+
+    private static List<SessionMessage> stream(SimulatedRing ring) {
+        var messages = new ArrayList<SessionMessage>();
+        ring.watchSessions(messages::add);
+        ring.operate(StreamRanges.of("n1", "n2", "ks")).await();
+        return messages;
+    }
+
+    private static List<SessionMessage.Type> types(List<SessionMessage> messages, String node, Direction direction) {
+        return messages.stream()
+                .filter(message -> message.node().value().equals(node) && message.direction() == direction)
+                .map(SessionMessage::type)
+                .toList();
+    }
+
+    private static void assertBothEndsReport(RingBuilder builder, boolean hasComplete) {
+        try (var ring = builder.start()) {
+            var messages = stream(ring);
+
+            assertThat(types(messages, "n1", Direction.SENT)).startsWith(PREPARE, FILE);
+            assertThat(types(messages, "n2", Direction.RECEIVED)).isEqualTo(types(messages, "n1", Direction.SENT));
+            assertThat(types(messages, "n1", Direction.RECEIVED).contains(COMPLETE))
+                    .isEqualTo(hasComplete);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ringsim", "0.6", "2.1", "3.11", "4.0", "4.1", "5.0"})
+    void bothEndsReportTheirMessagesInEachProfile(String profile) {
+        boolean hasComplete = !profile.equals("0.6");
+        assertBothEndsReport(oneFile(profile), hasComplete);
+        assertBothEndsReport(SimulatedRing.ofNodes(3).profile(profile).rows(20), hasComplete);
+    }
+
+    @Tag("agent")
+    @Tag("full")
+    @Test
+    void wholeHostsReportTheirMessages() {
+        assertBothEndsReport(oneFile("ringsim").set("membership", "akka-cluster"), true);
+        assertBothEndsReport(SimulatedRing.ofNodes(3).rows(20).set("membership", "akka-cluster"), true);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ringsim", "0.6", "2.1"})
+    void aCorruptFileIsSentAgain(String profile) {
+        try (var ring = oneFile(profile).start()) {
+            ring.inject("corrupt-file", "node: n1");
+
+            assertThat(stream(ring))
+                    .filteredOn(message -> message.direction() == Direction.SENT)
+                    .map(SessionMessage::type)
+                    .containsSubsequence(PREPARE, FILE, RETRY, FILE);
+        }
+    }
+
+    @Test
+    void aWatcherDoesNotChangeTheRun() {
+        try (var watched = oneFile("ringsim").start();
+                var unwatched = oneFile("ringsim").start()) {
+            watched.watchSessions(message -> assertThatIllegalStateException().isThrownBy(watched::heal));
+            assertThat(stream(watched)).isNotEmpty();
+            unwatched.operate(StreamRanges.of("n1", "n2", "ks")).await();
+
+            assertThat(watched.simulation().trace().hash())
+                    .isEqualTo(unwatched.simulation().trace().hash());
+        }
+    }
+}
