@@ -64,6 +64,7 @@ public record RequestRate(List<Stage> stages) {
     }
 
     /** {@return the requests per second at a time since the start of the first stage} */
+    @API(status = API.Status.INTERNAL)
     public double at(Duration time) {
         long left = time.toNanos();
         for (var stage : stages) {
