@@ -7,10 +7,18 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** Calls {@code RecorderHooks} at the start of the Akka methods whose events pass through no mailbox. */
+/** Calls {@code RecorderHooks} in the Akka methods whose events pass through no mailbox. */
 final class RecordedMethods extends ClassVisitor {
-    /** A method with {@code arity} parameters. The hook receives the local variables {@code slots}; 0 is the receiver. */
-    record Rule(String owner, String method, int arity, String hook, List<Integer> slots) {}
+    /**
+     * A method with {@code arity} parameters. The hook receives the local variables {@code slots}; 0 is the receiver.
+     *
+     * @param isAtReturn whether the hook runs when a void method returns, and not at its start
+     */
+    record Rule(String owner, String method, int arity, String hook, List<Integer> slots, boolean isAtReturn) {
+        Rule(String owner, String method, int arity, String hook, List<Integer> slots) {
+            this(owner, method, arity, hook, slots, false);
+        }
+    }
 
     private static final String INTERPRETER = "akka/stream/impl/fusing/GraphInterpreter";
     static final List<Rule> RULES = List.of(
@@ -30,6 +38,8 @@ final class RecordedMethods extends ClassVisitor {
             new Rule("akka/actor/typed/internal/AbstractSupervisor", "log", 3, "supervised", List.of(0, 2)),
             new Rule("akka/pattern/PromiseActorRef", "$bang", 2, "replied", List.of(1)),
             new Rule("akka/remote/RemoteActorRef", "$bang", 2, "outbound", List.of(0, 1)),
+            new Rule("akka/remote/artery/EnvelopeBuffer", "writeHeader", 2, "encoded", List.of(0, 2), true),
+            new Rule("akka/remote/artery/ReusableInboundEnvelope", "withMessage", 1, "decoded", List.of(0)),
             new Rule("akka/remote/artery/MessageDispatcher", "dispatch", 1, "inbound", List.of(1)));
     private static final List<String> OWNERS =
             RULES.stream().map(Rule::owner).distinct().toList();
@@ -64,6 +74,20 @@ final class RecordedMethods extends ClassVisitor {
             @Override
             public void visitCode() {
                 super.visitCode();
+                if (!rule.isAtReturn) {
+                    callHook();
+                }
+            }
+
+            @Override
+            public void visitInsn(int opcode) {
+                if (rule.isAtReturn && opcode == Opcodes.RETURN) {
+                    callHook();
+                }
+                super.visitInsn(opcode);
+            }
+
+            private void callHook() {
                 rule.slots.forEach(slot -> next.visitVarInsn(Opcodes.ALOAD, slot));
                 var descriptor = "(" + "Ljava/lang/Object;".repeat(rule.slots.size()) + ")V";
                 next.visitMethodInsn(

@@ -118,7 +118,7 @@ final class MessageObserver {
 
     RecordedRemoting remote() {
         if (remote == null) {
-            remote = new RecordedRemoting(this, recorder, world);
+            remote = new RecordedRemoting(this, recorder);
         }
         return remote;
     }
@@ -250,7 +250,7 @@ final class MessageObserver {
         var from = message instanceof Terminated end ? ActorNames.of(end.actor(), ActorNames.process(to)) : sent.from;
 
         if (message instanceof AdaptMessage<?, ?>) {
-            withdrawReply(message);
+            withdrawReply(message, Duration.ZERO);
         }
         var entry = recorder.add(new Message(
                 sent.at,
@@ -322,9 +322,10 @@ final class MessageObserver {
         }
     }
 
-    private void withdrawReply(Object message) {
+    private void withdrawReply(Object message, Duration repliedSince) {
         var entry = replies.get(MessageText.payload(message));
-        if (entry != null) {
+        // A constant such as Done may also have answered an earlier ask, which has received it.
+        if (entry != null && entry.received().compareTo(repliedSince) >= 0) {
             recorder.replace(entry, null);
         }
     }
@@ -339,9 +340,8 @@ final class MessageObserver {
         var to = recipient.endsWith("/deadLetters") || recipient.contains("/temp/") ? ActorNames.NOBODY : recipient;
         boolean wasReceived = to.equals(actor()) || actor().endsWith("/system/eventstream");
         var queued = wasReceived ? payloads.get(MessageText.payload(message)) : null;
-        var outbound = remote == null || letter.recipient() == null
-                ? null
-                : remote.dropped(process, letter.recipient(), message);
+        var outbound =
+                remote == null || letter.recipient() == null ? null : remote.dropped(letter.recipient(), message);
         var sent = outbound != null ? outbound : queued != null ? queued : originOf(message);
         if (message instanceof Product input
                 && input.productPrefix().equals("AsyncInput")
@@ -353,7 +353,7 @@ final class MessageObserver {
                 || (letter instanceof SuppressedDeadLetter && kind(message) != Kind.APPLICATION)) {
             return;
         } else if (to.equals(ActorNames.NOBODY)) {
-            withdrawReply(message);
+            withdrawReply(message, recorder.now());
         }
         var content = recorder.text(message);
         var mark = letter instanceof Dropped

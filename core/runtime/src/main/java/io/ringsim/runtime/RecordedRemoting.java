@@ -2,101 +2,121 @@ package io.ringsim.runtime;
 
 import akka.actor.ActorRef;
 import akka.actor.ActorSelectionMessage;
-import akka.remote.artery.ArteryTransport;
+import akka.remote.RemoteActorRef;
+import akka.remote.artery.EnvelopeBuffer;
 import akka.remote.artery.InboundEnvelope;
+import akka.remote.artery.OutboundEnvelope;
 import io.ringsim.runtime.MessageObserver.Sent;
 import io.ringsim.runtime.Recorder.Mark;
 import io.ringsim.runtime.Recorder.Message;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the senders of messages between hosts. Typed messages carry no sender, and adding one would change the bytes on
- * the network, so an arriving message is matched with the oldest equal message in flight on its route.
+ * Matches each message that arrives from another host with its send. Typed messages carry no sender, and a lost message
+ * may be equal to a later one. Each frame therefore gets a serial number, in bytes of Artery's header that no receiver
+ * reads. Its size stays the same, so recording does not change the run.
  */
 final class RecordedRemoting {
-    private record Route(String from, String to, int recipientUid, Class<?> type) {}
-
     /** A message in flight, and the entry that reports it as lost until it arrives. */
-    private record InFlight(Sent sent, Message entry) {}
+    private record InFlight(ActorRef recipient, Sent sent, Message entry) {}
+
+    /** The third byte of the sender, recipient and manifest tags, which is in neither mask of EnvelopeBuffer.parseHeader. */
+    private static final int[] SERIAL_OFFSETS = {18, 22, 26};
+
+    private static final int MAX_SERIAL = 0xFF_FFFF;
 
     private final MessageObserver recording;
     private final Recorder recorder;
-    private final World world;
-    private final Map<Route, List<InFlight>> inFlight = new LinkedHashMap<>();
-    private final Map<Long, String> processes = new LinkedHashMap<>(); // the names of the senders, by system UID
+    private final IdentityHashMap<Object, List<InFlight>> queued = new IdentityHashMap<>(); // by message, until encoded
+    private final Map<Integer, InFlight> encoded = new LinkedHashMap<>(); // by serial number
+    private final RecentMap<InboundEnvelope, Integer> decodedSerials = new RecentMap<>();
+    private int lastSerial;
 
-    RecordedRemoting(MessageObserver recording, Recorder recorder, World world) {
+    RecordedRemoting(MessageObserver recording, Recorder recorder) {
         this.recording = recording;
         this.recorder = recorder;
-        this.world = world;
     }
 
     void outbound(ActorRef recipient, Object message) {
         var sent = recording.originOf(message);
         var to = ActorNames.of(recipient, "");
-        if (recording.isShown(sent.from(), to, message) && recipient instanceof akka.remote.RemoteActorRef remote) {
+        if (recording.isShown(sent.from(), to, message) && recipient instanceof RemoteActorRef) {
             var shown = message instanceof ActorSelectionMessage selected
                     ? to + selected.elements().mkString("/")
                     : to.replaceFirst("/temp/.*", "/" + ActorNames.ASK);
             var entry = new Message(sent.at(), recorder.now(), sent.from(), shown, recorder.text(message), Mark.LOST);
-            var from = remote.provider().getDefaultAddress().hostPort();
-            if (remote.provider().transport() instanceof ArteryTransport artery) {
-                processes.put(artery.localAddress().uid(), from);
+            queued.computeIfAbsent(message, first -> new ArrayList<>())
+                    .add(new InFlight(recipient, sent, recorder.add(entry)));
+        }
+    }
+
+    /** Writes the serial number into a frame whose header is complete. */
+    void encoded(Object frame, Object outbound) {
+        var envelope = (OutboundEnvelope) outbound;
+        var inFlight = dequeue(envelope.recipient(), envelope.message());
+        if (inFlight != null) {
+            lastSerial = lastSerial % MAX_SERIAL + 1; // frames without a serial number have 0
+            encoded.put(lastSerial, inFlight);
+            for (int i = 0; i < SERIAL_OFFSETS.length; i++) {
+                ((EnvelopeBuffer) frame).byteBuffer().put(SERIAL_OFFSETS[i], (byte) (lastSerial >> (i * Byte.SIZE)));
             }
-            var route = new Route(from, to, recipient.path().uid(), message.getClass());
-            inFlight.computeIfAbsent(route, first -> new ArrayList<>()).add(new InFlight(sent, recorder.add(entry)));
+        }
+    }
+
+    /** Reads the serial number before Artery releases the frame. */
+    void decoded(Object inbound) {
+        var envelope = (InboundEnvelope) inbound;
+        var frame = envelope.envelopeBuffer();
+        if (frame != null) {
+            int serial = 0;
+            for (int i = 0; i < SERIAL_OFFSETS.length; i++) {
+                serial |= Byte.toUnsignedInt(frame.byteBuffer().get(SERIAL_OFFSETS[i])) << (i * Byte.SIZE);
+            }
+            decodedSerials.put(envelope, serial);
         }
     }
 
     void inbound(Object inbound) {
         var envelope = (InboundEnvelope) inbound;
-        var from = envelope.association() == null // if the message was decoded before the handshake had completed
-                ? processes.get(envelope.originUid())
-                : envelope.association().remoteAddress().hostPort();
-        if (envelope.recipient() == null || from == null) {
-            return;
+        var inFlight = encoded.remove(decodedSerials.get(envelope));
+        if (inFlight != null) {
+            recording.actAs(withdraw(inFlight));
+        } else if (envelope.association() != null) {
+            var from = envelope.association().remoteAddress().hostPort();
+            var sender = envelope.sender() == null ? from + "/system" : ActorNames.of(envelope.sender(), from);
+            recording.actAs(new Sent(recorder.now(), sender, Mark.NONE));
         }
-        var to = ActorNames.of(envelope.recipient(), world.process().name());
-        var message = envelope.message();
-        var sent = take(new Route(from, to, envelope.recipient().path().uid(), message.getClass()), message);
-        if (sent == null) { // the reference may have been resolved from a path without a UID
-            sent = take(new Route(from, to, 0, message.getClass()), message);
-        }
-        var sender = envelope.sender() == null ? from + "/system" : ActorNames.of(envelope.sender(), from);
-        recording.actAs(sent == null ? new Sent(recorder.now(), sender, Mark.NONE) : sent);
     }
 
     /** Removes a message that the sending process has dropped, and returns its origin if it was in flight. */
     @Nullable
-    Sent dropped(String process, ActorRef recipient, Object message) {
-        return take(
-                new Route(
-                        process,
-                        ActorNames.of(recipient, process),
-                        recipient.path().uid(),
-                        message.getClass()),
-                message);
+    Sent dropped(ActorRef recipient, Object message) {
+        var inFlight = dequeue(recipient, message);
+        return inFlight == null ? null : withdraw(inFlight);
     }
 
-    private @Nullable Sent take(Route route, Object message) {
-        var candidates = inFlight.get(route);
-        if (candidates == null) {
-            return null;
+    private Sent withdraw(InFlight inFlight) {
+        recorder.replace(inFlight.entry, null);
+        return inFlight.sent;
+    }
+
+    /** Each system has its own instances of remote references, so their identity also identifies the sending process. */
+    @SuppressWarnings("ReferenceEquality")
+    private @Nullable InFlight dequeue(@Nullable ActorRef recipient, Object message) {
+        var sends = queued.getOrDefault(message, List.of());
+        for (int i = 0; i < sends.size(); i++) {
+            if (sends.get(i).recipient == recipient) {
+                if (sends.size() == 1) {
+                    queued.remove(message);
+                }
+                return sends.remove(i);
+            }
         }
-        var content = recorder.text(message);
-        var match = candidates.stream()
-                .filter(one -> one.entry.content().equals(content))
-                .findFirst()
-                .orElse(candidates.get(0));
-        candidates.remove(match);
-        if (candidates.isEmpty()) {
-            inFlight.remove(route);
-        }
-        recorder.replace(match.entry, null);
-        return match.sent;
+        return null;
     }
 }

@@ -97,6 +97,20 @@ public final class RecorderHooks {
         }
     }
 
+    public static void encoded(Object frame, @Nullable Object envelope) {
+        var recording = recording();
+        if (recording != null && envelope != null) {
+            recording.remote().encoded(frame, envelope);
+        }
+    }
+
+    public static void decoded(Object envelope) {
+        var recording = recording();
+        if (recording != null) {
+            recording.remote().decoded(envelope);
+        }
+    }
+
     public static void inbound(Object envelope) {
         var recording = recording();
         if (recording != null) {
