@@ -17,11 +17,13 @@ public final class Client {
 
     private final ActorSystem<?> system;
     private final List<String> replicas;
-    private final AtomicInteger primary = new AtomicInteger();
+    private final AtomicInteger primary;
 
-    public Client(ActorSystem<?> system, List<String> replicas) {
+    /** The client tries the replica with the index {@code first} first. */
+    public Client(ActorSystem<?> system, List<String> replicas, int first) {
         this.system = system;
         this.replicas = replicas;
+        this.primary = new AtomicInteger(first);
     }
 
     public CompletionStage<Object> put(String key, int value) {

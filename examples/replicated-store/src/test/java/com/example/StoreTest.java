@@ -8,6 +8,7 @@ import static io.ringsim.runtime.RandomFault.PARTITION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.javadsl.Behaviors;
+import io.ringsim.runtime.ConcurrentClients;
 import io.ringsim.runtime.KeyValueCall;
 import io.ringsim.runtime.Model;
 import io.ringsim.runtime.Simulation;
@@ -36,21 +37,21 @@ class StoreTest {
         }
         var clients = simulation.start("clients", Behaviors.empty());
         simulation.faults().exclude(clients);
-        var writer = new Client(clients, REPLICAS);
-        var reader = new Client(clients, REPLICAS);
+        var stores = IntStream.range(0, REPLICAS.size()).mapToObj(first -> new Client(clients, REPLICAS, first)).toList();
         var history = simulation.history(Model.map());
-        var random = simulation.randomness().fork("workload");
 
         simulation.faults().start();
-        for (int value : IntStream.rangeClosed(1, 60).toArray()) {
-            var key = random.pick(KEYS);
-            history.record("writer", KeyValueCall.put(key, value), () -> writer.put(key, value));
-            simulation.runFor(Duration.ofMillis(random.nextInt(1_000)));
-            history.record("reader", KeyValueCall.get(key), () -> reader.get(key));
-            simulation.runFor(Duration.ofMillis(random.nextInt(1_000)));
-        }
+        ConcurrentClients.run(simulation, 4, 300, client -> {
+            var store = client.random().pick(stores);
+            var key = client.key(KEYS);
+            int value = client.uniqueValue();
+            return client.random().nextBoolean()
+                    ? history.record(client.name(), KeyValueCall.put(key, value), () -> store.put(key, value))
+                    : history.record(client.name(), KeyValueCall.get(key), () -> store.get(key));
+        });
         simulation.faults().heal();
 
+        var reader = stores.get(0);
         for (var key : KEYS) { // a store that never answers would be linearizable too
             var deadline = simulation.now().plusMinutes(5);
             boolean isAnswered = false;

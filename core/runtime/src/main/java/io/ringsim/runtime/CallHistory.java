@@ -5,6 +5,7 @@ import io.ringsim.runtime.RecordedCall.Moment;
 import io.ringsim.runtime.RecordedCall.Outcome;
 import io.ringsim.runtime.StepAssertions.Violated;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -25,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A call whose outcome is unknown, such as one that timed out, may take effect once at any later time, or never.
  * Events are ordered as they were recorded, also within one virtual instant.
+ *
+ * <p>Only calls that overlap can show a race, so make them with {@link ConcurrentClients}. A warning is printed to standard
+ * error if fewer than 10% of at least 20 calls contended. Calls in flight also attract {@linkplain RandomFaults random faults}.
  *
  * <p>The search is exponential in the number of concurrent calls, and for some models in the number of unknown outcomes.
  * With 300 calls on one key, the default {@linkplain #stateLimit(int) limit} was enough for:
@@ -78,6 +82,8 @@ public final class CallHistory<C, R extends @Nullable Object> {
     private final String name;
     private final Model<?, C, R> model;
     private final List<RecordedCall<C>> calls = new ArrayList<>();
+    private final BitSet inFlight = new BitSet(); // the calls for which a client is waiting
+    CallOverlap overlap = new CallOverlap();
     private int stateLimit = 200_000;
     private int events;
     private boolean isChecked;
@@ -130,6 +136,8 @@ public final class CallHistory<C, R extends @Nullable Object> {
         Objects.requireNonNull(client, "client");
         Objects.requireNonNull(call, "call");
         calls.add(new RecordedCall<>(client, call, nextMoment(), Moment.NEVER, Outcome.UNKNOWN, null));
+        inFlight.set(calls.size() - 1);
+        world.faults.onCallStart();
         var recorder = world.recorder;
         if (recorder != null) {
             recorder.event(client, "calls " + recorder.text(call), Recorder.Mark.CALL);
@@ -142,6 +150,10 @@ public final class CallHistory<C, R extends @Nullable Object> {
         var call = calls.get(index);
         if (call.outcome() != Outcome.UNKNOWN) {
             throw new IllegalStateException(call + " already has an outcome; begin a new call for each request");
+        }
+        if (inFlight.get(index)) {
+            inFlight.clear(index);
+            world.faults.onCallEnd();
         }
         if (outcome != Outcome.UNKNOWN) {
             calls.set(index, call.ended(now, outcome, result));
@@ -225,14 +237,14 @@ public final class CallHistory<C, R extends @Nullable Object> {
             byKey.computeIfAbsent(typed.keyOf(call.call()), any -> new ArrayList<>())
                     .add(normalized);
         }
+        overlap = new CallOverlap();
+        overlap.add(name, typed, byKey.values());
         Violated undecided = null;
         for (var key : byKey.entrySet()) {
             var partition = new HistoryPartition<>(typed, key.getValue(), stateLimit);
             var report = new HistoryReport<>(partition, key.getKey());
             if (partition.search.verdict == Verdict.VIOLATED) {
-                var violated = new Violated(name + " is not linearizable:", report.violation(), null);
-                violated.occurredAt = partition.stuckCall().end().time();
-                return violated;
+                return report.violation(name);
             }
             if (partition.search.verdict == Verdict.UNDECIDED && undecided == null) {
                 undecided = new Violated(name + " is undecided:", report.undecided(stateLimit), null);

@@ -12,11 +12,12 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reruns that explain one kind of failure. They shrink the injections of its first seed, look for a passing run to
+ * The reruns that explain one kind of failure. They shrink the injections of one of its seeds, look for a passing run to
  * compare with, and record the shrunk run. They depend only on that seed, so a replay gives the same report.
  */
 final class FailureReruns {
     private static final int COMPARISON_SEEDS = 8;
+    private static final int EASILY_SHRUNK = 10; // injections
 
     private record Passing(long seed, Recorder recorder) {}
 
@@ -25,11 +26,14 @@ final class FailureReruns {
     private final Throwable thrown;
     private final String cause;
     private final boolean isUndecided;
+    private final int injections;
     private final InjectionShrinker shrinker;
     private final List<Map<Long, Long>> pauses;
     private final Deque<Long> otherSeeds = new ArrayDeque<>();
     private @Nullable Passing passing;
+    private Throwable smallestFailure;
     private long seeds;
+    private boolean isFirst = true;
     private @Nullable Function<SeedRun, Verdict> onRealFailure; // null unless this is a finding
     private boolean hasEnded;
     private boolean isReported;
@@ -38,8 +42,10 @@ final class FailureReruns {
         this.test = test;
         this.settings = first.settings();
         this.thrown = first.failure().orElseThrow();
+        this.smallestFailure = thrown;
         this.cause =
                 test.kindOf(thrown) + first.simulation().world().pendingErrors.firstHandled();
+        this.injections = first.injections().size();
         this.pauses = first.pauses();
         this.isUndecided = thrown instanceof StepAssertions.Violated violated && violated.isUndecided;
         this.shrinker = new InjectionShrinker(first.injections(), isUndecided ? 0 : rerunsMax);
@@ -71,6 +77,25 @@ final class FailureReruns {
 
     void countSeed() {
         seeds++;
+    }
+
+    /**
+     * Returns the reruns of this seed, or those of a later seed that is easier to shrink. A race between calls can depend
+     * on every earlier delay, and proving that each is needed takes one rerun.
+     */
+    FailureReruns orSimpler(FailureReruns later) {
+        boolean isHardToShrink = conflictOf(thrown) != null && injections > EASILY_SHRUNK;
+        if (!isHardToShrink || later.injections >= injections) {
+            return this;
+        }
+        later.seeds = seeds;
+        later.isFirst = false;
+        return later;
+    }
+
+    /** Returns whether no earlier seed failed this way. */
+    boolean isFirst() {
+        return isFirst;
     }
 
     /** Returns the number of seeds that failed this way. */
@@ -108,9 +133,15 @@ final class FailureReruns {
     private Optional<SeedRun> rerun(
             String name, long seed, Collection<String> ids, Function<SeedRun, Verdict> evaluator) {
         var restricted = settings.seed(seed).injections(injection -> ids.contains(injection.id()));
-        var run = new SeedRun(name, restricted, new Recorder(hasEnded), evaluator);
+        var recorder = new Recorder(hasEnded);
+        recorder.retain(conflictOf(smallestFailure));
+        var run = new SeedRun(name, restricted, recorder, evaluator);
         run.repeat(pauses);
         return Optional.of(run);
+    }
+
+    private static @Nullable ConflictSpan conflictOf(Throwable failure) {
+        return failure instanceof StepAssertions.Violated violated ? violated.conflict : null;
     }
 
     private Verdict onRerun(SeedRun run) {
@@ -130,6 +161,7 @@ final class FailureReruns {
             otherSeeds.clear();
         } else if (run.settings().seed() == seed() && failsTheSameWay(run)) {
             shrinker.failedWith(run.injections());
+            smallestFailure = run.failure().orElseThrow();
         }
         return onRealFailure != null
                 ? new Verdict.Passed()
@@ -167,14 +199,13 @@ final class FailureReruns {
         boolean isStillFinding = onRealFailure != null && run.mayBeFinding(); // before describeEnd runs further steps
         var pauseLengths = isStillFinding ? InjectionText.pauses(run.injections()) : "";
         var waiting = run.describeEnd();
-        var until = failure instanceof StepAssertions.Violated violated ? violated.occurredAt : null;
         var head = run.consequence()
                         .map(later -> "Then the test failed: " + later + "\n\n")
                         .orElse("") + title + "." + limit;
         var text = new SeedFailureReport(test.name(), seed(), head, other.seed, other.recorder, waiting)
                         .text(
                                 run.recorder(),
-                                until,
+                                conflictOf(failure),
                                 isMinimal,
                                 BuildTool.current().reports())
                 + hint;

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A fault follows an <em>activity</em>: an application message, a journal request, disk I/O or a clock tick. The length of the
  * run is unknown, so each type of activity is counted separately, and its nth occurrence has the weight 1/n. A rare
  * message late in a run is thus as likely to be hit as the first message, and long runs get only a few more faults.
+ *
+ * <p>While a client waits for a call of a {@link CallHistory}, activities also trigger <em>brief faults</em>. These are more
+ * frequent, and end so soon that a restarted replica still receives messages of the calls that its crash interrupted.
  */
 final class FaultSchedule {
     private static final Duration SHORTEST = Duration.ofMillis(100);
@@ -35,6 +38,12 @@ final class FaultSchedule {
     private static final double OVERLAP_PROBABILITY = 0.25;
     private static final double BYSTANDER_PROBABILITY = 0.25;
     private static final double OUTAGE_PROBABILITY = 0.5; // of a power loss, that it hits all hosts with a disk
+    private static final Duration SHORTEST_BRIEF = Duration.ofMillis(1);
+    private static final Duration LONGEST_BRIEF = Duration.ofSeconds(1);
+    private static final Duration MAX_BRIEF_INTERVAL = Duration.ofSeconds(10);
+    private static final int MAX_COUNTDOWN = 200; // activities; several calls of a typical protocol
+    private static final double BRIEF_CRASH_PROBABILITY =
+            0.8; // that a run favors crashes, and then of each brief fault
     private static final List<RandomFault> HOST_FAULTS = List.of(
             RandomFault.CRASH,
             RandomFault.PARTITION,
@@ -73,6 +82,8 @@ final class FaultSchedule {
     private final List<RandomFault> requested;
     private final List<RandomFault> enabled;
     private final double intensity;
+    private final Randomness briefRandom;
+    private final boolean hasBriefCrashes;
     private final Set<RandomFault> possible = EnumSet.noneOf(RandomFault.class);
     private final Map<String, Activity> activities = new LinkedHashMap<>();
     private final List<VirtualProcess> excluded = new ArrayList<>();
@@ -81,6 +92,10 @@ final class FaultSchedule {
     private Mode mode = Mode.WITHIN_CALLS;
     private boolean isTicking;
     private boolean hasInjected;
+    private int callsInFlight;
+    private long nextArmingNanos;
+    private @Nullable Randomness armed; // the choices of the next brief fault
+    private int countdown; // the activities during calls until that fault
     private long unstableUntilNanos;
     private long quietFromNanos = Long.MAX_VALUE;
 
@@ -90,6 +105,9 @@ final class FaultSchedule {
         this.requested = world.settings.faults();
         this.enabled = requested.isEmpty() ? requested : FaultChoices.subset(requested, random);
         this.intensity = FaultChoices.logUniform(MIN_INTENSITY, MAX_INTENSITY, random);
+        this.briefRandom = random.fork("brief faults");
+        this.hasBriefCrashes =
+                requested.contains(RandomFault.CRASH) && briefRandom.withProbability(BRIEF_CRASH_PROBABILITY);
     }
 
     // ---- called by the test
@@ -164,6 +182,24 @@ final class FaultSchedule {
         world.events.schedule(nanos, 0, tick, null, null, true);
     }
 
+    /**
+     * Arms a brief fault if one is due. The times do not depend on the calls, so that a fault keeps its identity when
+     * shrinking leaves out an earlier one. Like ticks, they slow down as the run gets longer.
+     */
+    void onCallStart() {
+        callsInFlight++;
+        while (!requested.isEmpty() && nextArmingNanos <= world.clock.nanos()) {
+            armed = Randomness.of(briefRandom.nextLong());
+            countdown = 1 + armed.nextInt(MAX_COUNTDOWN);
+            long interval = Math.max(MAX_BRIEF_INTERVAL.toNanos(), nextArmingNanos / 10);
+            nextArmingNanos += briefRandom.nextLong(interval);
+        }
+    }
+
+    void onCallEnd() {
+        callsInFlight--;
+    }
+
     void onMessage(Cell receiver, Object message) {
         if (mode == Mode.OFF || message instanceof SystemMessage) {
             return;
@@ -191,7 +227,11 @@ final class FaultSchedule {
         }
         var choices = hit(type);
         if (choices != null) {
-            world.loop.afterTurn(() -> inject(process, choices));
+            world.loop.afterTurn(() -> inject(process, choices, false));
+        } else if (armed != null && callsInFlight > 0 && --countdown == 0) {
+            var briefChoices = armed;
+            armed = null;
+            world.loop.afterTurn(() -> inject(process, briefChoices, true));
         }
     }
 
@@ -344,15 +384,20 @@ final class FaultSchedule {
         return processes.stream().map(VirtualProcess::host).distinct().toList();
     }
 
-    private void inject(@Nullable VirtualProcess busy, Randomness choices) {
+    private void inject(@Nullable VirtualProcess busy, Randomness choices, boolean isBrief) {
         var kinds = enabled.stream().filter(HOST_FAULTS::contains).toList();
-        if (kinds.isEmpty()
-                || !isOn()
-                || !choices.withProbability(StrictMath.pow(OVERLAP_PROBABILITY, repairs.size()))) {
+        if (kinds.isEmpty() || !isOn()) {
             return;
         }
-        var kind = choices.pick(kinds);
-        var duration = duration(kind, choices);
+        boolean isAllowed = isBrief
+                ? isClusterStable()
+                : choices.withProbability(StrictMath.pow(OVERLAP_PROBABILITY, repairs.size()));
+        if (!isAllowed) {
+            return;
+        }
+        boolean prefersCrash = isBrief && hasBriefCrashes && choices.withProbability(BRIEF_CRASH_PROBABILITY);
+        var kind = prefersCrash ? RandomFault.CRASH : choices.pick(kinds);
+        var duration = isBrief ? briefDuration(choices) : duration(kind, choices);
         var targets = new ArrayList<>(targets(kind));
         if (targets.isEmpty()) {
             return;
@@ -362,7 +407,13 @@ final class FaultSchedule {
             targets.add(0, busy);
         }
         switch (kind) {
-            case CRASH -> crash(targets, duration, choices);
+            case CRASH -> {
+                if (isBrief) {
+                    crashBriefly(targets, duration, choices);
+                } else {
+                    crash(targets, duration, choices);
+                }
+            }
             case PAUSE -> pause(targets.get(0), duration, choices);
             case PARTITION -> partition(hosts(targets), duration, choices);
             default -> diskFault(kind, targets.get(0), duration, choices);
@@ -376,7 +427,27 @@ final class FaultSchedule {
         return FaultChoices.duration(choices.nextInt(3) == 0 ? longest.dividedBy(2) : SHORTEST, longest, choices);
     }
 
+    private Duration briefDuration(Randomness choices) {
+        var left = timeLeft();
+        return FaultChoices.duration(SHORTEST_BRIEF, left.compareTo(LONGEST_BRIEF) < 0 ? left : LONGEST_BRIEF, choices);
+    }
+
     // ---- injecting faults
+
+    /**
+     * Crashes the first target, all others, or all. A survivor keeps acting on replies that the others may have forgotten.
+     * Several systems crash together only if they have disks, because no protocol survives that without.
+     */
+    private void crashBriefly(List<VirtualProcess> targets, Duration duration, Randomness choices) {
+        boolean isPowerLoss = choices.withProbability(0.5);
+        var first = targets.subList(0, 1);
+        var withDisk = targets.stream().filter(this::hasDisk).toList();
+        var others = withDisk.stream().filter(target -> !first.contains(target)).toList();
+        var victims = choices.pick(List.of(first, others, others, withDisk));
+        for (var victim : victims.isEmpty() ? first : victims) {
+            crash(victim, isPowerLoss, duration, choices.fork(victim.name()));
+        }
+    }
 
     /** Crashes the first target. Replication hides a missing fsync, unless the other replicas lose power too. */
     private void crash(List<VirtualProcess> targets, Duration duration, Randomness choices) {

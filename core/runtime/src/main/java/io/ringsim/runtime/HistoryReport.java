@@ -3,6 +3,7 @@ package io.ringsim.runtime;
 import io.ringsim.runtime.OrderSearch.Verdict;
 import io.ringsim.runtime.RecordedCall.Moment;
 import io.ringsim.runtime.RecordedCall.Outcome;
+import io.ringsim.runtime.StepAssertions.Violated;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -37,8 +38,19 @@ record HistoryReport<S, C>(HistoryPartition<S, C> partition, Optional<Object> ke
                 + " call failed() for calls that certainly had no effect, or raise history.stateLimit(states).";
     }
 
-    String violation() {
+    Violated violation(String history) {
         var conflict = partition.shrink();
+        var causes = conflict.earlier() > 0 ? List.<RecordedCall<C>>of() : causes(conflict.calls());
+        var context = causes.size() > MAX_LISTED ? List.<RecordedCall<C>>of() : causes;
+        var violated = new Violated(history + " is not linearizable:", describe(conflict, context), null);
+        violated.conflict = new ConflictSpan(moments(HistoryPartition.concat(conflict.calls(), context)).stream()
+                .filter(moment -> !moment.equals(Moment.NEVER))
+                .map(Moment::time)
+                .toList());
+        return violated;
+    }
+
+    private String describe(HistoryPartition.Conflict<C> conflict, List<RecordedCall<C>> context) {
         var calls = conflict.calls();
         var subject = (calls.size() == 1 ? "this call" : "these " + calls.size() + " calls")
                 + onKey()
@@ -52,12 +64,11 @@ record HistoryReport<S, C>(HistoryPartition<S, C> partition, Optional<Object> ke
             int unknown = partition.with(Outcome.UNKNOWN).size();
             return "after " + count(conflict.earlier(), "earlier call") + state + ", " + subject
                     + (unknown == 0 ? "" : ", even with " + count(unknown, "unknown outcome")) + ".\n\n"
-                    + timeline(calls, List.of()) + notes;
+                    + timeline(calls, context) + notes;
         }
         int others = partition.calls.size() - calls.size();
-        var causes = causes(calls);
         return subject + (others == 0 ? "" : ", even without the results of " + count(others, "other call")) + ".\n\n"
-                + timeline(calls, causes.size() > MAX_LISTED ? List.of() : causes) + notes;
+                + timeline(calls, context) + notes;
     }
 
     /** Returns the other calls that the results of a conflict depend on, such as a write that timed out and was read. */
@@ -114,10 +125,7 @@ record HistoryReport<S, C>(HistoryPartition<S, C> partition, Optional<Object> ke
     private String timeline(List<RecordedCall<C>> conflict, List<RecordedCall<C>> causes) {
         var calls = HistoryPartition.concat(conflict, causes);
         calls.sort(Comparator.comparingInt(call -> call.start().sequence()));
-        var moments = calls.stream()
-                .flatMap(call -> Stream.of(call.start(), call.end()))
-                .sorted(Comparator.comparingInt(Moment::sequence))
-                .toList();
+        var moments = moments(calls);
         var rows = new ArrayList<List<String>>();
         rows.add(List.of("client", "call", "result", "start (s)", "end (s)", ""));
         for (var call : calls) {
@@ -134,6 +142,13 @@ record HistoryReport<S, C>(HistoryPartition<S, C> partition, Optional<Object> ke
                     bar + (causes.contains(call) ? "  (for context)" : "")));
         }
         return table(rows);
+    }
+
+    private List<Moment> moments(List<RecordedCall<C>> calls) {
+        return calls.stream()
+                .flatMap(call -> Stream.of(call.start(), call.end()))
+                .sorted(Comparator.comparingInt(Moment::sequence))
+                .toList();
     }
 
     private static String table(List<List<String>> rows) {

@@ -22,8 +22,16 @@ import java.util.stream.IntStream;
  * @param varies whether the repeats differ from the message in their numbers
  * @param omitted for a gap, the description of the omitted messages; otherwise empty
  * @param isDivergence whether the failed run diverges from the passing run at this message
+ * @param isPinned whether the message is in a {@link ConflictSpan}, and must not be omitted
  */
-record MessageLine(Message message, int times, Duration until, boolean varies, boolean isDivergence, String omitted) {
+record MessageLine(
+        Message message,
+        int times,
+        Duration until,
+        boolean varies,
+        boolean isDivergence,
+        boolean isPinned,
+        String omitted) {
     private static final int LAST = 60;
     private static final int UNABRIDGED = 80; // a folded timeline with no more lines is shown in full
     private static final int NOTABLE = 8; // the first and the last this many lines of each notable category are shown
@@ -31,16 +39,16 @@ record MessageLine(Message message, int times, Duration until, boolean varies, b
     private static final int LABEL_MAX = 40;
     private static final Duration MIN_REPORTED_DELAY = Duration.ofMillis(1);
 
-    static MessageLine of(Message message, boolean isDivergence) {
-        return new MessageLine(message, 1, message.received(), false, isDivergence, "");
+    static MessageLine of(Message message, boolean isDivergence, boolean isPinned) {
+        return new MessageLine(message, 1, message.received(), false, isDivergence, isPinned, "");
     }
 
     MessageLine withRepeat(Message repeat) {
         return new MessageLine(
-                message, times + 1, repeat.received(), varies || !isLike(message, repeat), isDivergence, "");
+                message, times + 1, repeat.received(), varies || !isLike(message, repeat), isDivergence, isPinned, "");
     }
 
-    /** Returns the last lines, the notable ones, and those around the point of divergence, with gaps for the others. */
+    /** Returns the last, notable and pinned lines, and those around the divergence, with gaps for the others. */
     static List<MessageLine> abridged(List<MessageLine> lines) {
         if (lines.size() <= UNABRIDGED) {
             return lines;
@@ -48,6 +56,9 @@ record MessageLine(Message message, int times, Duration until, boolean varies, b
         var shown = notable(lines);
         shown.set(lines.size() - LAST, lines.size());
         for (int i = 0; i < lines.size(); i++) {
+            if (lines.get(i).isPinned) {
+                shown.set(i);
+            }
             if (lines.get(i).isDivergence) {
                 shown.set(Math.max(0, i - AROUND), Math.min(lines.size(), i + AROUND + 1));
             }
@@ -86,7 +97,8 @@ record MessageLine(Message message, int times, Duration until, boolean varies, b
         var counts = new StringJoiner(", ", " (", ")").setEmptyValue("");
         notable.forEach((mark, count) -> counts.add(mark.name().replace('_', ' ') + ": " + count));
         var first = lines.get(0);
-        return new MessageLine(first.message, total, first.until, false, false, "... " + total + " omitted" + counts);
+        return new MessageLine(
+                first.message, total, first.until, false, false, false, "... " + total + " omitted" + counts);
     }
 
     boolean isGap() {

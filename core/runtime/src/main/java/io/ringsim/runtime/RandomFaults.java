@@ -10,6 +10,9 @@ import java.time.Duration;
  * or timeout, up to three minutes, is left for recovery. A test that runs in many short calls, or has a cluster, should
  * enclose its workload in {@link #start} and {@link #heal} instead.
  *
+ * <p>While a call of a {@link CallHistory} is in flight, there are also brief faults of 1 ms to 1 s. Most are crashes of
+ * one system, or of several with a {@linkplain Simulation#directory disk}.
+ *
  * <p>Only systems from {@link Simulation#start} are crashed or paused, and cluster nodes only after they have joined.
  * A system is restarted after a random crash, after its cluster has downed it, and after a failure of the journal or
  * a disk has terminated it. A cluster node restarts only after all members have removed it, and then joins the running cluster of

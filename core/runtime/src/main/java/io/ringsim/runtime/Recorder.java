@@ -118,6 +118,7 @@ public final class Recorder implements Consumer<Trace.Event> {
     private final boolean isForReport;
     private long firstListedInternal = Long.MAX_VALUE; // counts the internal messages, including discarded ones
     private @Nullable World world;
+    private @Nullable ConflictSpan conflict;
     private Duration at = Duration.ZERO;
     private boolean isFormatting;
 
@@ -133,6 +134,11 @@ public final class Recorder implements Consumer<Trace.Event> {
      */
     public static Recorder ofMessages() {
         return new Recorder(false);
+    }
+
+    /** Exempts the application's first 10,000 messages in the span from discarding. */
+    void retain(@Nullable ConflictSpan span) {
+        conflict = span;
     }
 
     void listInternal() {
@@ -317,8 +323,11 @@ public final class Recorder implements Consumer<Trace.Event> {
         var all = List.copyOf(messages);
         messages.clear();
         int older = MAX_MESSAGES / 2;
+        int exemptions = MAX_MESSAGES / 2;
         for (var one : all) {
-            boolean isOlder = countOf(one) == count && older-- > 0;
+            boolean isExempt =
+                    conflict != null && countOf(one) == application && conflict.contains(one) && exemptions-- > 0;
+            boolean isOlder = !isExempt && countOf(one) == count && older-- > 0;
             if (!isOlder || (one.mark.isNotable() && retained.merge(one.mark, 1, Integer::sum) <= MAX_RETAINED)) {
                 messages.add(one);
             } else {

@@ -33,17 +33,23 @@ final class RepeatedMessages {
 
     private RepeatedMessages() {}
 
-    /** Returns lines that together stand for each message once. The message at the divergence has its own line. */
-    static List<MessageLine> fold(List<Message> messages, int divergence) {
+    /**
+     * Returns lines that together stand for each message once. The message at the divergence has its own line. So has
+     * each pinned message, and no later message is folded into it or into an earlier line.
+     */
+    static List<MessageLine> fold(List<Message> messages, int divergence, BitSet pinned) {
         var shapes = shapes(messages);
         var shown = shown(messages, shapes, divergence);
         var lines = new ArrayList<MessageLine>();
         var latestLines = new LinkedHashMap<Shape, Integer>();
         for (int i = 0; i < messages.size(); i++) {
             var latest = latestLines.get(shapes.get(i));
-            if (latest == null || shown.get(i)) {
+            if (pinned.get(i)) {
+                latestLines.clear();
+                lines.add(MessageLine.of(messages.get(i), i == divergence, true));
+            } else if (latest == null || shown.get(i)) {
                 latestLines.put(shapes.get(i), lines.size());
-                lines.add(MessageLine.of(messages.get(i), i == divergence));
+                lines.add(MessageLine.of(messages.get(i), i == divergence, false));
             } else {
                 lines.set(latest, lines.get(latest).withRepeat(messages.get(i)));
             }

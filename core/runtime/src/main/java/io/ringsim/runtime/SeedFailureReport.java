@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.BitSet;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,12 +28,12 @@ record SeedFailureReport(String test, long seed, String counts, long passing, Re
     /**
      * Returns the report of the recorded run, and writes its files to the directory.
      *
-     * @param until the virtual time at which the printed timeline ends, or null for the end of the run
+     * @param conflict the calls with which the printed timeline ends, or null if it ends with the run
      */
-    String text(Recorder recorder, @Nullable Duration until, boolean isShrunk, Path directory) {
+    String text(Recorder recorder, @Nullable ConflictSpan conflict, boolean isShrunk, Path directory) {
         var recorded = recorder.messages();
         var messages = recorded.stream()
-                .takeWhile(message -> until == null || message.received().compareTo(until) <= 0)
+                .takeWhile(message -> conflict == null || message.received().compareTo(conflict.end()) <= 0)
                 .toList();
         var passed = other.messagesAsIn(recorder);
         long faults = recorder.injections().stream()
@@ -42,7 +42,8 @@ record SeedFailureReport(String test, long seed, String counts, long passing, Re
         var divergence = passed.isEmpty() || faults > 1 // it would only mark the first fault
                 ? null
                 : MessageDivergence.between(messages, passed).orElse(null);
-        var folded = RepeatedMessages.fold(messages, divergence == null ? -1 : divergence.index());
+        var pinned = conflict == null ? new BitSet() : conflict.select(messages);
+        var folded = RepeatedMessages.fold(messages, divergence == null ? -1 : divergence.index(), pinned);
         var lines = MessageLine.abridged(folded);
         var text = new StringBuilder(counts)
                 .append('\n')
@@ -77,7 +78,7 @@ record SeedFailureReport(String test, long seed, String counts, long passing, Re
 
     private String wholeTimeline(Recorder recorder) {
         var lines = recorder.allMessages().stream()
-                .map(message -> MessageLine.of(message, false))
+                .map(message -> MessageLine.of(message, false, false))
                 .toList();
         return test + ", seed " + seed + " (virtual time in seconds"
                 + counted(recorder.allDiscarded(), "early messages were discarded") + ").\n"

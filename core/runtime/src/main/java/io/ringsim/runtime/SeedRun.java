@@ -318,6 +318,10 @@ public final class SeedRun implements AutoCloseable {
         originalPauses = pauses;
     }
 
+    void addOverlapTo(CallOverlap overlap) {
+        worlds.forEach(world -> overlap.addAll(world.conditions.overlap()));
+    }
+
     void addCoverageTo(SweepCoverage<String> coverage) {
         worlds.forEach(world -> coverage.addAll(world.conditions.coverage));
         worlds.forEach(world -> world.faults.addCoverageTo(coverage));

@@ -1,6 +1,5 @@
 package io.ringsim.runtime;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,9 +15,8 @@ final class StepAssertions {
         final String assertion;
         boolean isUndecided; // such a run shows no bug, so it is not shrunk
 
-        /** The virtual time of the violation, if it was detected only later. */
-        @Nullable
-        Duration occurredAt;
+        /** The calls that cannot be ordered, if a history is not linearizable. */
+        transient @Nullable ConflictSpan conflict;
 
         Violated(String assertion, String problem, @Nullable Throwable cause) {
             super(assertion + " " + problem, cause);
@@ -85,6 +83,13 @@ final class StepAssertions {
             hasEnded = true;
         }
         return failure;
+    }
+
+    /** Returns the overlap of the calls that the histories had when they were last checked. */
+    CallOverlap overlap() {
+        var overlap = new CallOverlap();
+        histories.forEach(history -> overlap.addAll(history.overlap));
+        return overlap;
     }
 
     private void checkHistories() {

@@ -34,6 +34,7 @@ public final class Sweep {
     private @Nullable FailureReruns undecided; // the last seed, until its rerun without pauses has concluded
     private boolean isDeciding;
     private SweepCoverage<String> coverage = new SweepCoverage<>();
+    private final CallOverlap overlap = new CallOverlap();
     private long concluded;
     private long lastPassed;
     private boolean isStopped;
@@ -106,6 +107,9 @@ public final class Sweep {
             throw new AssertionError(
                     "no seed was run: select the whole test method, and choose a seed with -D" + SweepProperties.SEED);
         }
+        if (failures.isEmpty()) {
+            overlap.warn(test.name());
+        }
         return checkCoverage();
     }
 
@@ -126,6 +130,7 @@ public final class Sweep {
     private Verdict onSeed(SeedRun run) {
         concluded++;
         run.addCoverageTo(coverage);
+        run.addOverlapTo(overlap);
         if (run.failure().isEmpty()) {
             lastPassed = run.settings().seed();
             return new Verdict.Passed();
@@ -149,7 +154,7 @@ public final class Sweep {
     }
 
     private static void count(FailureReruns seed, Map<String, FailureReruns> kinds) {
-        kinds.computeIfAbsent(seed.cause(), any -> seed).countSeed();
+        kinds.merge(seed.cause(), seed, FailureReruns::orSimpler).countSeed();
     }
 
     private Verdict onFailure(SeedRun run) {
@@ -190,7 +195,7 @@ public final class Sweep {
         }
         int kinds = (isFinding ? findings : failures).size();
         return failure.seeds() + " of " + concluded + " seeds" + failed + (kinds == 1 ? "" : " this way")
-                + ", first with seed " + failure.seed()
+                + (failure.isFirst() ? ", first" : ", simplest") + " with seed " + failure.seed()
                 + (kinds > MAX_REPORTS ? "; there are " + (kinds - MAX_REPORTS) + " more kinds of failure" : "");
     }
 

@@ -1,0 +1,178 @@
+package io.ringsim.runtime;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/**
+ * A workload of clients that contend for the same key at the same time. Most bugs of a replicated protocol need calls
+ * that overlap, and calls at independent random times almost never do.
+ *
+ * <pre>{@code
+ * void exercise(Simulation simulation, Function<String, CompletionStage<Object>> get,
+ *         BiFunction<String, Integer, CompletionStage<Object>> put) {
+ *     var history = simulation.history(Model.map());
+ *     ConcurrentClients.run(simulation, 4, 300, client -> {
+ *         var key = client.key(List.of("x", "y", "z"));
+ *         int value = client.uniqueValue();
+ *         return client.random().nextBoolean()
+ *                 ? history.record(client.name(), KeyValueCall.put(key, value), () -> put.apply(key, value))
+ *                 : history.record(client.name(), KeyValueCall.get(key), () -> get.apply(key));
+ *     });
+ * }
+ * }</pre>
+ *
+ * <p>The clients call in bursts, at most two seconds apart. In a burst, some or all clients start within a few round
+ * trips, and each makes up to three calls in a row. A client waits for each call, for at most a minute. After a failed
+ * call it backs off for 0.25 to 8 seconds, because unknown outcomes make a {@link CallHistory} expensive to check.
+ */
+public final class ConcurrentClients {
+    /** One client, as it is about to make a call. Not thread-safe. */
+    public static final class Client {
+        private final int index;
+        private final Randomness random;
+        private final int keyChoice;
+        private final int uniqueValue;
+
+        private Client(int index, Randomness random, int keyChoice, int uniqueValue) {
+            this.index = index;
+            this.random = random;
+            this.keyChoice = keyChoice;
+            this.uniqueValue = uniqueValue;
+        }
+
+        /** {@return the position of this client, from 0 to the number of clients minus 1} */
+        public int index() {
+            return index;
+        }
+
+        /** {@return the name for {@link CallHistory#record}: {@code c0}, {@code c1} and so on} */
+        public String name() {
+            return "c" + index;
+        }
+
+        /**
+         * {@return the key for which the clients contend now} It is the same for all calls of a burst.
+         *
+         * @param keys the keys of the test, in the same order for every call; not empty
+         */
+        public <K> K key(List<K> keys) {
+            return keys.get(keyChoice % keys.size());
+        }
+
+        /** {@return a positive number that no other call in the simulation gets} A read of it identifies its write. */
+        public int uniqueValue() {
+            return uniqueValue;
+        }
+
+        /** {@return the random numbers for the other choices of this call, such as its operation and its replica} */
+        public Randomness random() {
+            return random;
+        }
+    }
+
+    private static final Duration MAX_BURST_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration CALL_TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration MIN_BACKOFF = Duration.ofMillis(250);
+    private static final int MAX_BACKOFF_DOUBLINGS = 5;
+    private static final int MAX_CALLS_IN_A_ROW = 3;
+    private static final double KEY_CHANGE_PROBABILITY = 0.2; // low, so that calls examine what a fault left behind
+    private static final double PARTICIPATION_PROBABILITY = 0.75;
+    private static final double MIN_SPREAD = 0.05; // of the starts in a burst, in round trips
+    private static final double MAX_SPREAD = 4;
+
+    private final World world;
+    private final Function<Client, CompletionStage<?>> call;
+    private final Randomness random;
+    private final boolean[] isBusy;
+    private final int[] failuresInARow;
+    private int callsToStart;
+    private int callsToEnd;
+    private int keyChoice;
+    private long fastestCallNanos = MAX_BURST_INTERVAL.toNanos();
+
+    private ConcurrentClients(World world, int clients, int calls, Function<Client, CompletionStage<?>> call) {
+        this.world = world;
+        this.call = Objects.requireNonNull(call, "call");
+        this.random = world.randomness.fork("clients after " + world.clientCalls);
+        this.isBusy = new boolean[clients];
+        this.failuresInARow = new int[clients];
+        this.callsToStart = calls;
+        this.callsToEnd = calls;
+    }
+
+    /**
+     * Runs the simulation until the clients have made their calls, and each call has completed or is a minute old. Four
+     * clients make about six calls per second of virtual time, and fewer during faults.
+     *
+     * @param clients the number of clients, at least 1; see {@link CallHistory} for the number that a model tolerates
+     * @param calls the number of calls of all clients together, at least 1
+     * @param call starts one call without waiting, usually with {@link CallHistory#record}. It returns a stage that
+     *     completes with the call, exceptionally after a timeout. An exception that it throws ends the run.
+     * @throws IllegalArgumentException if {@code clients} or {@code calls} is less than 1
+     */
+    public static void run(Simulation simulation, int clients, int calls, Function<Client, CompletionStage<?>> call) {
+        if (clients < 1 || calls < 1) {
+            throw new IllegalArgumentException(
+                    "the numbers of clients and calls must be at least 1, but are " + clients + " and " + calls);
+        }
+        var workload = new ConcurrentClients(simulation.world(), clients, calls, call);
+        workload.scheduleBurst();
+        simulation.runUntil(() -> workload.callsToEnd == 0, CALL_TIMEOUT.multipliedBy(2L * calls));
+    }
+
+    /** The times and choices of a burst do not depend on earlier calls, so that shrinking can leave out a fault. */
+    private void scheduleBurst() {
+        var choices = Randomness.of(random.nextLong());
+        world.events.schedule(choices.nextLong(MAX_BURST_INTERVAL.toNanos()), () -> {
+            if (callsToStart > 0) {
+                burst(choices);
+                scheduleBurst();
+            }
+        });
+    }
+
+    private void burst(Randomness choices) {
+        if (choices.withProbability(KEY_CHANGE_PROBABILITY)) {
+            keyChoice = choices.nextInt(Integer.MAX_VALUE);
+        }
+        double spread = FaultChoices.logUniform(MIN_SPREAD, MAX_SPREAD, choices);
+        for (int index = 0; index < isBusy.length; index++) {
+            var clientChoices = choices.fork("client " + index);
+            if (!isBusy[index] && clientChoices.withProbability(PARTICIPATION_PROBABILITY)) {
+                scheduleCall(index, 1 + clientChoices.nextInt(MAX_CALLS_IN_A_ROW), spread, clientChoices);
+            }
+        }
+    }
+
+    private void scheduleCall(int index, int callsInARow, double spread, Randomness choices) {
+        isBusy[index] = callsInARow > 0 && callsToStart > 0;
+        if (isBusy[index]) {
+            callsToStart--;
+            long delay = (long) (choices.nextDouble() * spread * fastestCallNanos);
+            world.events.schedule(delay, () -> startCall(index, callsInARow, spread, choices));
+        }
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // the callback handles every outcome
+    private void startCall(int index, int callsInARow, double spread, Randomness choices) {
+        long start = world.clock.nanos();
+        var client = new Client(index, Randomness.of(choices.nextLong()), keyChoice, ++world.clientCalls);
+        var completion = Stages.direct(call.apply(client)).toCompletableFuture();
+        var timeout = world.events.schedule(CALL_TIMEOUT.toNanos(), () -> completion.cancel(false));
+        completion.whenComplete((result, failure) -> {
+            timeout.cancel();
+            callsToEnd--;
+            if (failure == null) {
+                failuresInARow[index] = 0;
+                fastestCallNanos = Math.min(fastestCallNanos, world.clock.nanos() - start);
+                scheduleCall(index, callsInARow - 1, spread, choices);
+            } else {
+                int doublings = Math.min(failuresInARow[index]++, MAX_BACKOFF_DOUBLINGS);
+                world.events.schedule(MIN_BACKOFF.toNanos() << doublings, () -> isBusy[index] = false);
+            }
+        });
+    }
+}
