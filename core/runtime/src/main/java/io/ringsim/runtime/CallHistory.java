@@ -21,7 +21,12 @@ import org.jspecify.annotations.Nullable;
  * {@link Simulation#history}.
  *
  * <pre>{@code
- * history.record("reader", KeyValueCall.get(key), () -> reader.get(key));
+ * void checkRead(Simulation simulation, Function<String, CompletionStage<Optional<Integer>>> get) {
+ *     var history = simulation.history(Model.map());
+ *     history.record("reader", KeyValueCall.get("x"), () -> get.apply("x"));
+ *     simulation.runFor(Duration.ofMinutes(1));
+ *     history.assertLinearizable();
+ * }
  * }</pre>
  *
  * <p>A call whose outcome is unknown, such as one that timed out, may take effect once at any later time, or never.

@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The sequential specification of a system: its behavior if calls run one at a time. A {@link CallHistory} is checked
  * against a model. This one is a counter whose call adds an amount and returns the sum:
- * {@code Model.of(0, Integer::sum, Integer::sum)}.
+ *
+ * <pre>{@code
+ * Model<Integer, Integer, Integer> counter = Model.of(0, Integer::sum, Integer::sum);
+ * }</pre>
  *
  * <p>States, calls and results must be immutable values with {@code equals} and {@code hashCode}, such as records.
  * States and results may be null. Immutable and thread-safe.

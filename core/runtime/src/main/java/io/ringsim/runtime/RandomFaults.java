@@ -6,6 +6,15 @@ import java.time.Duration;
 /**
  * The test's control over the {@linkplain RandomFault random faults} of a simulation. Not thread-safe.
  *
+ * <pre>{@code
+ * void runWithFaults(Simulation simulation, ActorSystem<?> clients, Runnable workload) {
+ *     simulation.faults().exclude(clients);
+ *     simulation.faults().start();
+ *     workload.run();
+ *     simulation.faults().heal();
+ * }
+ * }</pre>
+ *
  * <p>By default, faults begin and end within each call that runs the simulation. The last third of the call's duration
  * or timeout, up to three minutes, is left for recovery. A test that runs in many short calls, or has a cluster, should
  * enclose its workload in {@link #start} and {@link #heal} instead.

@@ -9,6 +9,11 @@ import java.util.random.RandomGenerator;
  * A seeded random number generator (SplitMix64) with named, independent streams. Because each component
  * {@linkplain #fork forks} its own stream, an extra random number in one component does not affect the others. The same
  * seed and names produce the same numbers on every machine. Not thread-safe.
+ *
+ * <pre>{@code
+ * var random = Randomness.of(42).fork("workload");
+ * String key = random.pick(List.of("x", "y", "z"));
+ * }</pre>
  */
 public final class Randomness implements RandomGenerator {
     private static final long GOLDEN = 0x9E3779B97F4A7C15L;

@@ -13,12 +13,19 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Records the messages between an application's actors, in the order in which they are received. Enable it with
- * {@link SimulationSettings#recorder(Consumer)}. Recording does not change the run, so a failing seed can be run again
+ * {@link SimulationSettings#recorder(Recorder)}. Recording does not change the run, so a failing seed can be run again
  * with a recorder. Not thread-safe.
+ *
+ * <pre>{@code
+ * boolean hasDeadLetter(Recorder recorder) {
+ *     return recorder.messages().stream().anyMatch(message -> message.mark() == Recorder.Mark.DEAD_LETTER);
+ * }
+ * }</pre>
  */
 public final class Recorder implements Consumer<Trace.Event> {
     /** The category of a recorded entry. */
@@ -79,6 +86,7 @@ public final class Recorder implements Consumer<Trace.Event> {
     public record Message(
             Duration sent, Duration received, String from, String to, String content, Mark mark, String remark) {
         /** Creates a message without a remark. */
+        @API(status = API.Status.INTERNAL)
         public Message(Duration sent, Duration received, String from, String to, String content, Mark mark) {
             this(sent, received, from, to, content, mark, "");
         }
@@ -217,6 +225,7 @@ public final class Recorder implements Consumer<Trace.Event> {
 
     /** Records a custom event that was added with {@link Trace#add(String, String)}. */
     @Override
+    @API(status = API.Status.INTERNAL)
     public void accept(Trace.Event event) {
         var at = Duration.ofNanos(event.nanos());
         add(new Message(at, at, event.subject(), event.subject(), event.what(), Mark.NOTE));

@@ -8,6 +8,15 @@ import java.util.List;
  * survives their crashes. It replaces Akka Persistence's in-memory journal and local snapshot store, and is the default
  * if no plugin is configured. Not thread-safe.
  *
+ * <pre>{@code
+ * List<Object> eventsAfterFailedWrite(Simulation simulation, ActorRef<String> account) {
+ *     simulation.journal().failNext("account-1", SimulatedJournal.Failure.WRITE);
+ *     account.tell("deposit");
+ *     simulation.runFor(Duration.ofMinutes(1));
+ *     return simulation.journal().events("account-1");
+ * }
+ * }</pre>
+ *
  * <p>A write is atomic, and fails if another writer has already used its sequence number. A write that is in flight
  * when its process crashes may or may not be stored. Other failures occur only through {@link #failNext} and
  * {@link RandomFault}.

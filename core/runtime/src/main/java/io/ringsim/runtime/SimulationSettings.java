@@ -5,12 +5,20 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.ToLongFunction;
+import org.apiguardian.api.API;
 import org.immutables.value.Value;
 
 /**
  * The settings of a {@link Simulation}. Start from {@link #defaults}; each method with a parameter returns a modified
  * copy. Immutable.
+ *
+ * <pre>{@code
+ * var settings = SimulationSettings.defaults().seed(7).delays(Delays.MILD).faults(RandomFault.CRASH);
+ * try (var simulation = Simulation.with(settings)) {
+ *     simulation.start("shop", Behaviors.empty());
+ *     simulation.runFor(Duration.ofMinutes(1));
+ * }
+ * }</pre>
  *
  * @param seed the seed of all random choices
  * @param policy the rule that chooses which ready actor runs next
@@ -19,9 +27,7 @@ import org.immutables.value.Value;
  *     code
  * @param stepLimit the maximum number of steps in one call of {@code run}, {@code runFor} or {@code runUntil}
  * @param turnTimeout the real time after which a single turn is reported as stuck and interrupted; zero for no limit
- * @param checkpointInterval the number of trace events between checkpoints, which show where two runs diverge
- * @param digest the function whose result for each message is added to the trace hash, along with the message's class
- * @param recorder the consumer of all trace events; {@link #NO_RECORDER} for none, which is much faster
+ * @param recorder the consumer of all trace events; a run without one is much faster
  * @param injections the filter that selects which of the seed's delays and faults are injected
  * @param faults the kinds of random faults, without duplicates; unmodifiable, and empty for none
  */
@@ -34,35 +40,27 @@ public record SimulationSettings(
         boolean strict,
         long stepLimit,
         Duration turnTimeout,
-        int checkpointInterval,
-        ToLongFunction<Object> digest,
-        Consumer<Trace.Event> recorder,
+        @API(status = API.Status.INTERNAL) Consumer<Trace.Event> recorder,
         Predicate<Injection> injections,
         List<RandomFault> faults) {
     /** The recorder that disables recording. */
-    public static final Consumer<Trace.Event> NO_RECORDER = event -> {};
-
-    /** The digest that ignores message content, so only the class of a message affects the trace hash. */
-    public static final ToLongFunction<Object> CLASS_ONLY = message -> 0;
+    static final Consumer<Trace.Event> NO_RECORDER = event -> {};
 
     /**
      * Creates settings. The faults may be in any order.
      *
-     * @throws IllegalArgumentException if {@code stepLimit} or {@code checkpointInterval} is less than 1, or if
-     *     {@code turnTimeout} is negative
+     * @throws IllegalArgumentException if {@code stepLimit} is less than 1, or if {@code turnTimeout} is negative
      */
     public SimulationSettings {
         faults = faults.stream().distinct().sorted().toList();
-        if (stepLimit < 1 || checkpointInterval < 1 || turnTimeout.isNegative()) {
-            throw new IllegalArgumentException(
-                    "stepLimit and checkpointInterval must be positive, and turnTimeout must not be negative");
+        if (stepLimit < 1 || turnTimeout.isNegative()) {
+            throw new IllegalArgumentException("stepLimit must be positive, and turnTimeout must not be negative");
         }
     }
 
     /**
      * {@return the default settings} They are: seed 42, {@link SchedulingPolicy#SEEDED}, {@link Delays#NONE}, not
-     * strict, a limit of 10 billion steps, a turn timeout of 30 seconds, a checkpoint every 1,000 events,
-     * {@link #CLASS_ONLY}, and no recorder.
+     * strict, a limit of 10 billion steps, a turn timeout of 30 seconds, and no recorder.
      */
     public static SimulationSettings defaults() {
         return new SimulationSettings(
@@ -72,8 +70,6 @@ public record SimulationSettings(
                 false,
                 10_000_000_000L,
                 Duration.ofSeconds(30),
-                1_000,
-                CLASS_ONLY,
                 NO_RECORDER,
                 injection -> true,
                 List.of());
@@ -144,24 +140,6 @@ public record SimulationSettings(
     }
 
     /**
-     * {@return a copy with the given checkpoint interval}
-     *
-     * @param events the number of trace events between checkpoints; at least 1, and 1,000 by default
-     */
-    public SimulationSettings checkpointInterval(int events) {
-        return copy().checkpointInterval(events).build();
-    }
-
-    /**
-     * {@return a copy with the given message digest}
-     *
-     * @param digest a deterministic hash function for message content; {@link #CLASS_ONLY} by default
-     */
-    public SimulationSettings digest(ToLongFunction<Object> digest) {
-        return copy().digest(digest).build();
-    }
-
-    /**
      * {@return a copy that injects only some of the seed's delays and faults} Use it to find out which of
      * {@link Simulation#injections} a failure needs.
      *
@@ -174,8 +152,14 @@ public record SimulationSettings(
     /**
      * {@return a copy with the given recorder}
      *
-     * @param recorder the consumer of trace events, such as a {@link Recorder}; {@link #NO_RECORDER} by default
+     * @param recorder receives the messages of the run; none by default
      */
+    public SimulationSettings recorder(Recorder recorder) {
+        return copy().recorder(recorder).build();
+    }
+
+    /** {@return a copy that passes every event of the trace to the consumer} */
+    @API(status = API.Status.INTERNAL)
     public SimulationSettings recorder(Consumer<Trace.Event> recorder) {
         return copy().recorder(recorder).build();
     }

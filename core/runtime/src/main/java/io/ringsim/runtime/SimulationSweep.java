@@ -10,8 +10,15 @@ import java.util.stream.Collectors;
  * A loop that runs a test once per seed, each time in a new {@link Simulation}. It works in any test framework, such as
  * ScalaTest, JUnit 4 or TestNG, and checks, shrinks and reports as {@code @SimulationTest} does.
  *
- * <p>For example, {@code SimulationSweep.seeds(200).run(simulation -> ...)}. Create test kits and actor systems inside the
- * body, so that each seed has its own.
+ * <pre>{@code
+ * SimulationSweep.seeds(200).run(simulation -> {
+ *     ActorSystem<String> shop = simulation.start("shop", Behaviors.ignore());
+ *     shop.tell("tea");
+ *     simulation.runFor(Duration.ofMinutes(1));
+ * });
+ * }</pre>
+ *
+ * <p>Create test kits and actor systems inside the body, so that each seed has its own.
  *
  * <p>Start Java with {@code -javaagent:ringsim-agent.jar}. {@code -Dringsim.seed=17} runs a single seed, and
  * {@code -Dringsim.seeds=1000} or {@code 200..300} other seeds. So do the environment variables {@code RINGSIM_SEED} and

@@ -2,17 +2,13 @@ package io.ringsim.runtime;
 
 import akka.actor.ActorPath;
 import akka.actor.Cell;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.BiConsumer;
-import java.util.function.ToLongFunction;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A running hash of all events of a simulation, in order. Identical runs have the same hash, and checkpoints show where
- * two runs diverge. Every message sent to an actor is an event, and tests and models can add their own. Not
- * thread-safe.
+ * A running hash of all events of a simulation, in order. Identical runs have the same hash. Every message sent to an
+ * actor is an event. Not thread-safe.
  */
 public final class Trace {
     /**
@@ -23,37 +19,24 @@ public final class Trace {
      * @param subject the receiving actor, or the subject of a custom event
      * @param what the class name of the message, or the description of a custom event
      */
+    @API(status = API.Status.INTERNAL)
     public record Event(long number, long nanos, String subject, String what) {}
-
-    /**
-     * The trace hash at one point of a run. Immutable.
-     *
-     * @param events the number of events so far
-     * @param nanos the virtual time in nanoseconds
-     * @param hash the hash of the events so far
-     */
-    public record Checkpoint(long events, long nanos, long hash) {}
 
     private final VirtualClock clock;
     private final SimulationSettings settings;
-    private final ToLongFunction<Object> digest;
     private final boolean recording;
     private final boolean recordsMessages; // false for a Recorder, which gets messages through its own callbacks
-    private final List<Checkpoint> checkpoints = new ArrayList<>();
     private final @Nullable FaultSchedule faults;
     private long hash;
     private long count;
-    private long nextCheckpoint;
     private @Nullable BiConsumer<ActorPath, Object> observer;
 
     Trace(VirtualClock clock, SimulationSettings settings, @Nullable FaultSchedule faults) {
         this.faults = faults;
         this.clock = clock;
         this.settings = settings;
-        this.digest = settings.digest();
         this.recording = settings.recorder() != SimulationSettings.NO_RECORDER;
         this.recordsMessages = recording && !(settings.recorder() instanceof Recorder);
-        this.nextCheckpoint = settings.checkpointInterval();
     }
 
     /**
@@ -62,8 +45,9 @@ public final class Trace {
      * @param subject the component that the event concerns
      * @param what a deterministic description of the event
      */
+    @API(status = API.Status.INTERNAL)
     public void add(String subject, String what) {
-        add(StableNames.hash(subject), StableNames.hash(what), 0);
+        add(StableNames.hash(subject), StableNames.hash(what));
         if (recording) {
             record(subject, what);
         }
@@ -85,16 +69,9 @@ public final class Trace {
     }
 
     /** {@return the number of events so far} */
+    @API(status = API.Status.INTERNAL)
     public long events() {
         return count;
-    }
-
-    /**
-     * {@return an unmodifiable list of the checkpoints so far, oldest first} See
-     * {@link SimulationSettings#checkpointInterval()}.
-     */
-    public List<Checkpoint> checkpoints() {
-        return List.copyOf(checkpoints);
     }
 
     /**
@@ -106,7 +83,7 @@ public final class Trace {
 
     /** Adds a message sent to an actor, with a precomputed hash of the message's class. */
     void sent(long name, Cell receiver, Object message, long type) {
-        add(name, type, digest.applyAsLong(message));
+        add(name, type);
         if (faults != null) {
             faults.onMessage(receiver, message);
         }
@@ -122,16 +99,10 @@ public final class Trace {
         settings.recorder().accept(new Event(count, clock.nanos(), subject, what));
     }
 
-    private void add(long subject, long what, long digest) {
-        long event = clock.nanos() * 0x9E3779B97F4A7C15L
-                + subject * 0xD6E8FEB86659FD93L
-                + what * 0xCA5A826395121157L
-                + digest * 0xFF51AFD7ED558CCDL;
+    private void add(long subject, long what) {
+        long event = clock.nanos() * 0x9E3779B97F4A7C15L + subject * 0xD6E8FEB86659FD93L + what * 0xCA5A826395121157L;
         long mixed = (hash ^ event) * 0xBF58476D1CE4E5B9L;
         hash = mixed ^ (mixed >>> 32);
-        if (++count == nextCheckpoint) {
-            checkpoints.add(new Checkpoint(count, clock.nanos(), hash));
-            nextCheckpoint += settings.checkpointInterval();
-        }
+        count++;
     }
 }

@@ -23,6 +23,14 @@ import org.jspecify.annotations.Nullable;
  * {@code akka.io.Tcp} and Akka Streams' {@code Tcp}. A host is identified by its address (see {@link Simulation#host});
  * actor systems with the same address share a host. Not thread-safe.
  *
+ * <pre>{@code
+ * void partitionForAMinute(Simulation simulation, ActorSystem<?> first, ActorSystem<?> second) {
+ *     simulation.network().partition(simulation.host(first), simulation.host(second));
+ *     simulation.runFor(Duration.ofMinutes(1));
+ *     simulation.network().heal();
+ * }
+ * }</pre>
+ *
  * <p>As with real TCP, packet loss delays data but does not drop it. Lost packets are retransmitted after a timeout
  * that doubles from 0.2 s up to two minutes, as on Linux. After a long partition, connections may therefore take about
  * as long again to recover.
@@ -262,6 +270,7 @@ public final class VirtualNetwork {
     }
 
     /** Sends the data that was held back on links that no longer {@linkplain Links#isHeld hold} it. */
+    @API(status = API.Status.INTERNAL)
     public void resumeHeld() {
         var waiting = List.copyOf(held);
         held.clear();
@@ -269,6 +278,7 @@ public final class VirtualNetwork {
     }
 
     /** {@return the number of payload bytes delivered so far} */
+    @API(status = API.Status.INTERNAL)
     public long bytes() {
         return bytes;
     }

@@ -42,9 +42,7 @@
  * timers, and occasionally pause an actor.
  *
  * <p>To check that two runs were identical, compare {@code simulation.trace().hash()}. The hash covers the time,
- * recipient and class of every message, and its content if you set
- * {@link io.ringsim.runtime.SimulationSettings#digest(java.util.function.ToLongFunction) a digest}.
- * {@code trace().checkpoints()} shows where two runs diverge, and a {@code recorder} receives every event.
+ * recipient and class of every message.
  *
  * <h2>What is deterministic</h2>
  *

@@ -18,6 +18,20 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * constructor and the {@code @BeforeEach} and {@code @AfterEach} methods may declare parameters of type {@code Simulation},
  * {@link io.ringsim.runtime.SimulationSettings} and {@link io.ringsim.runtime.Recorder}.
  *
+ * <pre>{@code
+ * @SimulationTest(seeds = 200)
+ * void everyOrderIsReceived(Simulation simulation) {
+ *     var orders = new ArrayList<String>();
+ *     ActorSystem<String> shop = simulation.start("shop", Behaviors.receiveMessage(order -> {
+ *         orders.add(order);
+ *         return Behaviors.same();
+ *     }));
+ *     shop.tell("tea");
+ *     simulation.run();
+ *     Assertions.assertEquals(List.of("tea"), orders);
+ * }
+ * }</pre>
+ *
  * <p>The simulation is created before the test instance, so a test kit in an instance field is simulated. It is closed
  * after the test. The test also fails if an actor had an unsupervised failure, if an actor system does not terminate,
  * if nothing was simulated, or if the test uses an actor system that is shared between seeds.
