@@ -6,9 +6,21 @@ import java.time.Duration;
 /**
  * The test's control over the {@linkplain RandomFault random faults} of a simulation. Not thread-safe.
  *
+ * <pre>{@code
+ * void runWithFaults(Simulation simulation, ActorSystem<?> clients, Runnable workload) {
+ *     simulation.faults().exclude(clients);
+ *     simulation.faults().start();
+ *     workload.run();
+ *     simulation.faults().heal();
+ * }
+ * }</pre>
+ *
  * <p>By default, faults begin and end within each call that runs the simulation. The last third of the call's duration
  * or timeout, up to three minutes, is left for recovery. A test that runs in many short calls, or has a cluster, should
  * enclose its workload in {@link #start} and {@link #heal} instead.
+ *
+ * <p>While a call of a {@link CallHistory} is in flight, there are also brief faults of 1 ms to 1 s. Most are crashes of
+ * one system, or of several with a {@linkplain Simulation#directory disk}.
  *
  * <p>Only systems from {@link Simulation#start} are crashed or paused, and cluster nodes only after they have joined.
  * A system is restarted after a random crash, after its cluster has downed it, and after a failure of the journal or

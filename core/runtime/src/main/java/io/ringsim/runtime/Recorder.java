@@ -13,12 +13,19 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Records the messages between an application's actors, in the order in which they are received. Enable it with
- * {@link SimulationSettings#recorder(Consumer)}. Recording does not change the run, so a failing seed can be run again
+ * {@link SimulationSettings#recorder(Recorder)}. Recording does not change the run, so a failing seed can be run again
  * with a recorder. Not thread-safe.
+ *
+ * <pre>{@code
+ * boolean hasDeadLetter(Recorder recorder) {
+ *     return recorder.messages().stream().anyMatch(message -> message.mark() == Recorder.Mark.DEAD_LETTER);
+ * }
+ * }</pre>
  */
 public final class Recorder implements Consumer<Trace.Event> {
     /** The category of a recorded entry. */
@@ -79,6 +86,7 @@ public final class Recorder implements Consumer<Trace.Event> {
     public record Message(
             Duration sent, Duration received, String from, String to, String content, Mark mark, String remark) {
         /** Creates a message without a remark. */
+        @API(status = API.Status.INTERNAL)
         public Message(Duration sent, Duration received, String from, String to, String content, Mark mark) {
             this(sent, received, from, to, content, mark, "");
         }
@@ -118,6 +126,7 @@ public final class Recorder implements Consumer<Trace.Event> {
     private final boolean isForReport;
     private long firstListedInternal = Long.MAX_VALUE; // counts the internal messages, including discarded ones
     private @Nullable World world;
+    private @Nullable ConflictSpan conflict;
     private Duration at = Duration.ZERO;
     private boolean isFormatting;
 
@@ -133,6 +142,11 @@ public final class Recorder implements Consumer<Trace.Event> {
      */
     public static Recorder ofMessages() {
         return new Recorder(false);
+    }
+
+    /** Exempts the application's first 10,000 messages in the span from discarding. */
+    void retain(@Nullable ConflictSpan span) {
+        conflict = span;
     }
 
     void listInternal() {
@@ -211,6 +225,7 @@ public final class Recorder implements Consumer<Trace.Event> {
 
     /** Records a custom event that was added with {@link Trace#add(String, String)}. */
     @Override
+    @API(status = API.Status.INTERNAL)
     public void accept(Trace.Event event) {
         var at = Duration.ofNanos(event.nanos());
         add(new Message(at, at, event.subject(), event.subject(), event.what(), Mark.NOTE));
@@ -317,8 +332,11 @@ public final class Recorder implements Consumer<Trace.Event> {
         var all = List.copyOf(messages);
         messages.clear();
         int older = MAX_MESSAGES / 2;
+        int exemptions = MAX_MESSAGES / 2;
         for (var one : all) {
-            boolean isOlder = countOf(one) == count && older-- > 0;
+            boolean isExempt =
+                    conflict != null && countOf(one) == application && conflict.contains(one) && exemptions-- > 0;
+            boolean isOlder = !isExempt && countOf(one) == count && older-- > 0;
             if (!isOlder || (one.mark.isNotable() && retained.merge(one.mark, 1, Integer::sum) <= MAX_RETAINED)) {
                 messages.add(one);
             } else {
