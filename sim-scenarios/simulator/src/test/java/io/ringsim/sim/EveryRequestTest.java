@@ -4,8 +4,16 @@ import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.AskPattern;
+import akka.actor.typed.javadsl.Behaviors;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import io.ringsim.file.RingTemplate;
 import io.ringsim.history.RunResult;
+import io.ringsim.host.Codec;
+import io.ringsim.host.Ring;
+import io.ringsim.host.RingHost;
 import io.ringsim.operation.Alter;
 import io.ringsim.operation.Assassinate;
 import io.ringsim.operation.Bootstrap;
@@ -34,16 +42,22 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
+import io.ringsim.runtime.Simulation;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs every kind of request, with its options. Each case starts with a ring of {@link #MEMBERS} nodes in {@link #RACK}, whose
+ * Runs every kind of request, with its options: in a scenario, and on an embedded host by message and by method.
+ * Each case starts with a ring of {@link #MEMBERS} nodes in {@link #RACK}, whose
  * member {@code i} has the name {@code node(i)} and the token {@code token(10 * i)}. The keyspaces {@code ks} and
  * {@code other} have three replicas, and a table {@code t}.
  */
@@ -77,7 +91,7 @@ class EveryRequestTest {
     }
 
     private static String node(int number) {
-        return "n" + number;
+        return "n-" + number;
     }
 
     /** Returns a position on the ring, from 0 to 40. */
@@ -170,6 +184,68 @@ class EveryRequestTest {
         if (!example.request().kind().has(OperationKind.Effect.SKIPS_STREAMING)) {
             assertThat(result.outcome()).as(result.reason()).isEqualTo(RunResult.Verdict.PASSED);
         }
+    }
+
+    @Tag("agent")
+    @Tag("full")
+    @ParameterizedTest
+    @MethodSource("cases")
+    void aRequestCompletesByMessage(Case example) {
+        completesOnAHost(
+                example,
+                (system, request) -> AskPattern.ask(
+                        Ring.get(system).init().ref(),
+                        replyTo -> new RingHost.Operate(request, replyTo),
+                        ofHours(1),
+                        system.scheduler()));
+    }
+
+    @Tag("agent")
+    @Tag("full")
+    @ParameterizedTest
+    @MethodSource("cases")
+    void aRequestCompletesByMethod(Case example) {
+        completesOnAHost(
+                example,
+                (system, request) -> Ring.get(system).init().operate(request).outcome());
+    }
+
+    private static void completesOnAHost(
+            Case example, BiFunction<ActorSystem<?>, Request, CompletionStage<Operation.Outcome>> operate) {
+        try (var simulation = Simulation.seeded(1)) {
+            var system = simulation.start("shop", Behaviors.empty(), hostConfig());
+            var host = Ring.get(system).init();
+            var table = Ring.get(system).table("ks.t", Codec.utf8(), Codec.utf8());
+            for (int row = 0; row < 10; row++) {
+                simulation.await(table.put("key " + row, "value"), ofMinutes(1));
+            }
+            for (var name : example.crashed()) {
+                simulation.await(host.node(name).stop().result(), ofMinutes(1));
+            }
+            var requests = new ArrayList<>(example.preparation());
+            requests.add(example.request());
+
+            for (var request : requests) {
+                var outcome = simulation.await(operate.apply(system, request), ofHours(1));
+                assertThat(outcome).as(request.toString()).isInstanceOf(Operation.Completed.class);
+            }
+            assertThat(simulation.failures()).isEmpty();
+        }
+    }
+
+    private static Config hostConfig() {
+        var config = new StringBuilder("""
+                ringsim.host {
+                  name = n, datacenter = dc1, rack = r1, ring-delay = 1s, replace-delay = 1s
+                  keyspaces.ks { replication { class = SimpleStrategy, replication_factor = 3 }, tables = [t] }
+                  keyspaces.other { replication { class = SimpleStrategy, replication_factor = 3 }, tables = [t] }
+                }
+                """);
+        config.append("ringsim.host.nodes = " + MEMBERS + "\n");
+        for (int number = 1; number <= MEMBERS; number++) {
+            config.append("ringsim.host.initial-tokens." + node(number) + " = [\"" + token(10 * number) + "\"]\n");
+        }
+        return ConfigFactory.parseString(config.toString()).withFallback(ConfigFactory.load());
     }
 
     private static RingTemplate template() {
