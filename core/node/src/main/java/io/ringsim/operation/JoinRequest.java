@@ -4,8 +4,10 @@ import io.ringsim.ring.Location;
 import io.ringsim.ring.Token;
 import java.util.List;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
-/** A request that makes a node a member. It has all that is needed to create the node. */
+/** A request that makes a node a member. A host or a simulated ring creates the node if it does not exist. Immutable. */
+@API(status = API.Status.EXPERIMENTAL)
 public sealed interface JoinRequest extends Request permits Bootstrap, Join, Replace {
     /** {@return the node's datacenter and rack} */
     Location location();

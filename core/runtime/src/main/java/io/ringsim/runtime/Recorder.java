@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Records the messages between an application's actors, in the order in which they are received. Enable it with
- * {@link SimulationSettings#recorder(Recorder)}. Recording does not change the run, so a failing seed can be run again
+ * {@link SimulationSettings#recorder(Consumer)}. Recording does not change the run, so a failing seed can be run again
  * with a recorder. Not thread-safe.
  *
  * <pre>{@code
@@ -225,7 +225,6 @@ public final class Recorder implements Consumer<Trace.Event> {
 
     /** Records a custom event that was added with {@link Trace#add(String, String)}. */
     @Override
-    @API(status = API.Status.INTERNAL)
     public void accept(Trace.Event event) {
         var at = Duration.ofNanos(event.nanos());
         add(new Message(at, at, event.subject(), event.subject(), event.what(), Mark.NOTE));

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.apiguardian.api.API;
 import org.immutables.value.Value;
 
 /**
@@ -40,7 +39,7 @@ public record SimulationSettings(
         boolean strict,
         long stepLimit,
         Duration turnTimeout,
-        @API(status = API.Status.INTERNAL) Consumer<Trace.Event> recorder,
+        Consumer<Trace.Event> recorder,
         Predicate<Injection> injections,
         List<RandomFault> faults) {
     /** The recorder that disables recording. */
@@ -152,14 +151,8 @@ public record SimulationSettings(
     /**
      * {@return a copy with the given recorder}
      *
-     * @param recorder receives the messages of the run; none by default
+     * @param recorder the consumer of trace events, such as a {@link Recorder}; none by default
      */
-    public SimulationSettings recorder(Recorder recorder) {
-        return copy().recorder(recorder).build();
-    }
-
-    /** {@return a copy that passes every event of the trace to the consumer} */
-    @API(status = API.Status.INTERNAL)
     public SimulationSettings recorder(Consumer<Trace.Event> recorder) {
         return copy().recorder(recorder).build();
     }

@@ -19,7 +19,6 @@ public final class Trace {
      * @param subject the receiving actor, or the subject of a custom event
      * @param what the class name of the message, or the description of a custom event
      */
-    @API(status = API.Status.INTERNAL)
     public record Event(long number, long nanos, String subject, String what) {}
 
     private final VirtualClock clock;

@@ -9,10 +9,13 @@
  *
  * <pre>{@code
  * try (var simulation = Simulation.seeded(42)) {
- *     var system = simulation.start("shop", till());
- *     var answer = AskPattern.ask(system, GetTotal::new, ofSeconds(3), system.scheduler());
+ *     ActorSystem<ActorRef<Integer>> till = simulation.start("till", Behaviors.receiveMessage(replyTo -> {
+ *         replyTo.tell(0);
+ *         return Behaviors.same();
+ *     }));
+ *     CompletionStage<Integer> total = AskPattern.ask(till, replyTo -> replyTo, ofSeconds(3), till.scheduler());
  *
- *     assertThat(simulation.await(answer, ofMinutes(1))).isEqualTo(new Sum(0));
+ *     assertThat(simulation.await(total, ofMinutes(1))).isZero();
  *     simulation.runFor(ofHours(1));
  *     assertThat(simulation.failures()).isEmpty();
  * }
@@ -31,10 +34,12 @@
  * race conditions, run a test with many seeds in a {@link io.ringsim.runtime.SimulationSweep}:
  *
  * <pre>{@code
- * SimulationSweep.seeds(20).run(simulation -> {
- *     simulation.start("shop", till());
- *     simulation.run();
- * });
+ * void runWithManySeeds(Behavior<String> shop) {
+ *     SimulationSweep.seeds(20).run(simulation -> {
+ *         simulation.start("shop", shop);
+ *         simulation.run();
+ *     });
+ * }
  * }</pre>
  *
  * With JUnit Jupiter, {@link io.ringsim.runtime.junit.SimulationTest @SimulationTest} runs this loop and reports each
@@ -92,8 +97,8 @@
  *
  * <p>If a guardian fails, the run call throws {@link io.ringsim.runtime.ActorFailedException}. Other unsupervised failures are
  * collected in {@code simulation.failures()}. An endless run stops at
- * {@link io.ringsim.runtime.SimulationSettings#stepLimit() the step limit}, or when another thread calls
- * {@code simulation.abort()}. A single turn that loops or blocks for longer than
+ * {@link io.ringsim.runtime.SimulationSettings#stepLimit() the step limit}.
+ * A single turn that loops or blocks for longer than
  * {@link io.ringsim.runtime.SimulationSettings#turnTimeout() the turn timeout} (30 s of real time) is repeatedly logged
  * with its stack trace and interrupted. If the interrupt ends the turn, the run call throws {@code WorldViolationException}.
  *

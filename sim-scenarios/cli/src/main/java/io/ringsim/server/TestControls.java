@@ -26,6 +26,7 @@ final class TestControls {
             "repair",
             "cleanup",
             "rebuild",
+            "stream-ranges",
             "flush",
             "compact",
             "snapshot",

@@ -1,10 +1,9 @@
 package io.ringsim.run;
 
 import io.ringsim.operation.Bootstrap;
-import io.ringsim.operation.Join;
+import io.ringsim.operation.JoinRequest;
 import io.ringsim.operation.Operation.Cause;
 import io.ringsim.operation.Operation.Refused;
-import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.operation.Replace;
 import io.ringsim.operation.Request;
 import io.ringsim.operation.TokenChoice;
@@ -15,6 +14,7 @@ import io.ringsim.ring.Improvement;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
+import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.yaml.InlineYaml;
 import java.util.Collections;
@@ -37,36 +37,33 @@ record RequestSteps(ScriptedRun run, Request request, Optional<NodeId> receiver)
         if (!request.isRunByAnotherNode() && !receiver.orElse(node).equals(node)) {
             return refused(Cause.INVALID_REQUEST, "the request is for " + node + ", not for " + receiver.orElseThrow());
         }
-        boolean joins = request.kind().has(Effect.JOINS);
+        boolean joins = request instanceof JoinRequest;
         var needed = joins ? request.dead().stream().toList() : List.of(node, receiver.orElse(node));
         for (var name : needed) {
             if (ring().find(name).isEmpty()) {
                 return refused(Cause.NOT_A_MEMBER, name + " is not a node of the ring; bootstrap it first");
             }
         }
-        if (request instanceof Replace replace
-                && ring().node(replace.replaced()).isUp()) {
-            return refused(Cause.NODE_ALIVE, replace.replaced() + " is up, and only a dead node can be replaced");
+        if (request instanceof Replace replace && !hasCrashed(replace.replaced())) {
+            return refused(
+                    Cause.NODE_ALIVE, replace.replaced() + " has not crashed, and only a dead node can be replaced");
         }
         boolean isInitialMember = ring().design().ring().isMember(node);
         if (joins && isInitialMember && !replacesItself()) {
             return refused(Cause.ALREADY_A_MEMBER, node + " has already joined the ring; use another name");
         }
+        List<Token> tokens = request instanceof JoinRequest join ? join.tokens() : List.of();
         for (var other : ring().nodes()) {
-            if (!other.id().equals(node)
-                    && other.ownsTokens()
-                    && !Collections.disjoint(other.tokens(), givenTokens())) {
-                return refused(Cause.TOKEN_TAKEN, other + " owns a token of the request; choose unused tokens");
+            if (!other.id().equals(node) && !Collections.disjoint(other.tokens(), tokens)) {
+                return refused(Cause.TOKEN_TAKEN, other + " has or had a token of the request; choose unused tokens");
             }
         }
         return Optional.empty();
     }
 
-    private List<Token> givenTokens() {
-        if (request instanceof Bootstrap join) {
-            return join.tokens();
-        }
-        return request instanceof Join join ? join.tokens() : List.of();
+    private boolean hasCrashed(NodeId node) {
+        return Fault.crashes(run.scenario().timeline(), node)
+                && !ring().node(node).isUp();
     }
 
     private static Optional<Refused> refused(Cause cause, String reason) {
@@ -84,7 +81,7 @@ record RequestSteps(ScriptedRun run, Request request, Optional<NodeId> receiver)
      */
     OperatorAction action() {
         var existing = ring().find(request.node());
-        if (request.kind().has(Effect.JOINS) && existing.isPresent() && !replacesItself()) {
+        if (request instanceof JoinRequest && existing.isPresent() && !replacesItself()) {
             return resume(existing.get());
         }
         var action = translate();
@@ -112,15 +109,17 @@ record RequestSteps(ScriptedRun run, Request request, Optional<NodeId> receiver)
     }
 
     private OperatorAction translate() {
-        if (request instanceof Bootstrap join) {
-            return join(join.location(), join.allocation(), true);
-        }
-        if (request instanceof Join join) {
-            return join(join.location(), join.allocation(), false);
-        }
         if (request instanceof Replace replace) {
             requireLocation(replace.location());
             return new OperatorAction.Replace(replace.node(), replace.replaced(), replace.location());
+        }
+        if (request instanceof JoinRequest join) {
+            requireLocation(join.location());
+            var tokens = tokensOf(join);
+            boolean streams = join instanceof Bootstrap;
+            require(streams || !tokens.isEmpty(), join.node() + " has no tokens; give the tokens, or their number");
+            return new OperatorAction.Bootstrap(
+                    join.node(), join.location(), Math.max(1, tokens.size()), tokens, streams);
         }
         var coordinator = receiver.filter(any -> request.isRunByAnotherNode());
         return new OperatorAction.Requested(
@@ -128,13 +127,13 @@ record RequestSteps(ScriptedRun run, Request request, Optional<NodeId> receiver)
     }
 
     /** A step can allocate only with the allocator of its scenario, so it lists the tokens of the request's allocation. */
-    private OperatorAction join(Location location, Optional<TokenChoice> choice, boolean streams) {
-        requireLocation(location);
-        var tokens = givenTokens().isEmpty() && choice.isPresent() ? allocate(choice.get(), location) : givenTokens();
-        var scenario = run.scenario();
-        boolean asksForToken = streams && scenario.model().plugins().choosesTokenByLoad(scenario.profile());
-        require(!tokens.isEmpty() || asksForToken, request.node() + " has no tokens; give the tokens, or their number");
-        return new OperatorAction.Bootstrap(request.node(), location, Math.max(1, tokens.size()), tokens, streams);
+    private List<Token> tokensOf(JoinRequest join) {
+        if (!join.tokens().isEmpty()) {
+            return join.tokens();
+        }
+        return join.allocation()
+                .map(choice -> allocate(choice, join.location()))
+                .orElseGet(() -> run.defaultTokens(join.node(), join.location()));
     }
 
     private List<Token> allocate(TokenChoice choice, Location location) {

@@ -6,6 +6,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -21,7 +22,7 @@ sealed interface RingControl permits ScriptedRun, PluginControl {
 
     /** Returns the nodes that have been added, and have not started yet. */
     default Map<NodeId, AddedNode> added() {
-        return Map.of();
+        return Collections.emptySortedMap();
     }
 
     /**

@@ -261,12 +261,16 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
     /** Adds a node with the tokens that a bootstrap step would give it. */
     void add(NodeId node, Location location, boolean isRackFixed) {
         requireRunning();
+        added.put(node, new AddedNode(node, location, defaultTokens(node, location), isRackFixed));
+    }
+
+    /** Returns the tokens that a bootstrap step would give a node; none if the node asks a member for its token. */
+    List<Token> defaultTokens(NodeId node, Location location) {
         int count = datacenter(location.datacenter()).numTokens();
         ring.newTokens().setOrigin(node, RunParts.generatedOrigin(scenario()));
         boolean asksForToken =
                 scenario().model().plugins().choosesTokenByLoad(scenario().profile());
-        List<Token> tokens = asksForToken ? List.of() : allocate(parts.tokenAllocator(), node, location, count);
-        added.put(node, new AddedNode(node, location, tokens, isRackFixed));
+        return asksForToken ? List.of() : allocate(parts.tokenAllocator(), node, location, count);
     }
 
     /** Returns unused tokens for a node. The other nodes that have yet to join count as members. */

@@ -112,6 +112,7 @@ class EveryRequestTest {
         return List.of(
                 Case.of("bootstrap with tokens", Bootstrap.of(added, RACK, List.of(token(15), token(35)))),
                 Case.of("bootstrap with a number of tokens", Bootstrap.of(added, RACK, 2)),
+                Case.of("bootstrap with the default tokens", Bootstrap.of(added, RACK, List.of())),
                 Case.of("bootstrap for a keyspace", new Bootstrap(new NodeId(added), RACK, List.of(), forKeyspace)),
                 Case.of("join with tokens", Join.of(added, RACK, List.of(token(15)))),
                 Case.of("join with a number of tokens", Join.of(added, RACK, 2)),

@@ -20,7 +20,6 @@ import io.ringsim.operation.Replace;
 import io.ringsim.operation.StreamRanges;
 import io.ringsim.ring.Location;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
@@ -76,6 +75,21 @@ class RequestStepsTest {
     }
 
     @Test
+    void aJoinThatNoLockFileCouldRepeatIsRefused() {
+        assertPasses(RACKS, ring -> {
+            var formerMember = ring.node("n1");
+            var tokens = formerMember.tokens();
+            formerMember.decommission().await();
+            var pause = ring.node("n2").pause();
+            ring.runFor(ofMinutes(1));
+
+            assertRefused(ring.operate(Bootstrap.of("n7", R1, tokens)), Cause.TOKEN_TAKEN, "n1 has or had");
+            assertRefused(ring.add("n8").replace("n2"), Cause.NODE_ALIVE, "n2 has not crashed");
+            pause.heal();
+        });
+    }
+
+    @Test
     void anAddedNodeStartsWithItsBootstrap() {
         assertPasses(RACKS, ring -> {
             var node = ring.add("n7");
@@ -124,8 +138,7 @@ class RequestStepsTest {
             assertRefused(ring.node("n1").operate(Cleanup.of("n2")), Cause.INVALID_REQUEST, "is for n2");
             assertRefused(ring.node("n1").bootstrap(), Cause.ALREADY_A_MEMBER, "n1 has already joined");
             assertRefused(ring.operate(Bootstrap.of("n7", R2, 4)), Cause.INVALID_REQUEST, "is located in");
-            assertRefused(ring.operate(Bootstrap.of("n8", R1, List.of())), Cause.INVALID_REQUEST, "has no tokens");
-            assertRefused(ring.operate(Replace.of("n8", "n1", R1)), Cause.NODE_ALIVE, "n1 is up");
+            assertRefused(ring.operate(Replace.of("n8", "n1", R1)), Cause.NODE_ALIVE, "n1 has not crashed");
             assertRefused(ring.operate(Alter.of("n1", 2).withDatacenter("dc9")), Cause.INVALID_REQUEST, "dc9");
             assertRefused(ring.operate(StreamRanges.of("n1", "n2", "shop")), Cause.INVALID_REQUEST, "shop");
             assertRefused(ring.operate(StreamRanges.of("n1", "n9", "ks")), Cause.NOT_A_MEMBER, "n9");

@@ -50,6 +50,7 @@ class ApiExamplesTest {
             "java.nio.file.*",
             "java.time.*",
             "java.util.*",
+            "java.util.Optional",
             "java.util.concurrent.*",
             "java.util.function.*",
             "java.util.stream.*",
