@@ -21,9 +21,13 @@ import org.jspecify.annotations.Nullable;
  * {@link Simulation#history}.
  *
  * <pre>{@code
- * void checkRead(Simulation simulation, Function<String, CompletionStage<Optional<Integer>>> get) {
+ * interface Store {
+ *     CompletionStage<Optional<Integer>> get(String key);
+ * }
+ *
+ * void checkRead(Simulation simulation, Store store) {
  *     var history = simulation.history(Model.map());
- *     history.record("reader", KeyValueCall.get("x"), () -> get.apply("x"));
+ *     history.record("reader", KeyValueCall.get("x"), () -> store.get("x"));
  *     simulation.runFor(Duration.ofMinutes(1));
  *     history.assertLinearizable();
  * }

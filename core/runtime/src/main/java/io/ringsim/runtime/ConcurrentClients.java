@@ -11,15 +11,20 @@ import java.util.function.Function;
  * that overlap, and calls at independent random times almost never do.
  *
  * <pre>{@code
- * void exercise(Simulation simulation, Function<String, CompletionStage<Object>> get,
- *         BiFunction<String, Integer, CompletionStage<Object>> put) {
+ * interface Store {
+ *     CompletionStage<Optional<Integer>> get(String key);
+ *     CompletionStage<Void> put(String key, int value);
+ * }
+ *
+ * void exercise(Simulation simulation, List<Store> replicas) {
  *     var history = simulation.history(Model.map());
  *     ConcurrentClients.run(simulation, 4, 300, client -> {
+ *         var store = client.random().pick(replicas);
  *         var key = client.key(List.of("x", "y", "z"));
  *         int value = client.uniqueValue();
  *         return client.random().nextBoolean()
- *                 ? history.record(client.name(), KeyValueCall.put(key, value), () -> put.apply(key, value))
- *                 : history.record(client.name(), KeyValueCall.get(key), () -> get.apply(key));
+ *                 ? history.record(client.name(), KeyValueCall.put(key, value), () -> store.put(key, value))
+ *                 : history.record(client.name(), KeyValueCall.get(key), () -> store.get(key));
  *     });
  * }
  * }</pre>
@@ -105,7 +110,7 @@ public final class ConcurrentClients {
 
     /**
      * Runs the simulation until the clients have made their calls, and each call has completed or is a minute old. Four
-     * clients make about six calls per second of virtual time, and fewer during faults.
+     * clients make up to six calls per second of virtual time, and fewer during faults.
      *
      * @param clients the number of clients, at least 1; see {@link CallHistory} for the number that a model tolerates
      * @param calls the number of calls of all clients together, at least 1

@@ -36,6 +36,11 @@ record ConflictSpan(List<Duration> moments) {
             int position = position(messages, moment);
             selected.set(Math.max(0, position - AROUND), Math.min(messages.size(), position + AROUND));
         }
+        for (int i = first; i < messages.size(); i++) {
+            if (messages.get(i).mark() == Recorder.Mark.FAULT) {
+                selected.set(i);
+            }
+        }
         selected.set(messages.size() - AROUND, messages.size());
         return selected;
     }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FailureReruns {
     private static final int COMPARISON_SEEDS = 8;
-    private static final int EASILY_SHRUNK = 10; // injections
+    private static final int EASILY_SHRUNK = 20; // injections
 
     private record Passing(long seed, Recorder recorder) {}
 

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * message late in a run is thus as likely to be hit as the first message, and long runs get only a few more faults.
  *
  * <p>While a client waits for a call of a {@link CallHistory}, activities also trigger <em>brief faults</em>. These are more
- * frequent, and end so soon that a restarted replica still receives messages of the calls that its crash interrupted.
+ * frequent, and end so soon that a replica is back while its peers still hold the state of the interrupted calls.
  */
 final class FaultSchedule {
     private static final Duration SHORTEST = Duration.ofMillis(100);
@@ -42,8 +42,7 @@ final class FaultSchedule {
     private static final Duration LONGEST_BRIEF = Duration.ofSeconds(1);
     private static final Duration MAX_BRIEF_INTERVAL = Duration.ofSeconds(10);
     private static final int MAX_COUNTDOWN = 200; // activities; several calls of a typical protocol
-    private static final double BRIEF_CRASH_PROBABILITY =
-            0.8; // that a run favors crashes, and then of each brief fault
+    private static final double BRIEF_CRASH_PROBABILITY = 0.8; // of a run, and then of each fault in it
     private static final List<RandomFault> HOST_FAULTS = List.of(
             RandomFault.CRASH,
             RandomFault.PARTITION,
@@ -436,7 +435,7 @@ final class FaultSchedule {
 
     /**
      * Crashes the first target, all others, or all. A survivor keeps acting on replies that the others may have forgotten.
-     * Several systems crash together only if they have disks, because no protocol survives that without.
+     * Several systems crash together only if they have disks, because the state of a quorum is otherwise lost.
      */
     private void crashBriefly(List<VirtualProcess> targets, Duration duration, Randomness choices) {
         boolean isPowerLoss = choices.withProbability(0.5);

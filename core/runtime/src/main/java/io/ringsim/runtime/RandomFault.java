@@ -4,7 +4,8 @@ package io.ringsim.runtime;
 public enum RandomFault {
     /**
      * A power loss or a killed process. The system restarts within 30 seconds, or after its cluster has removed it.
-     * Sometimes all systems that use a {@linkplain Simulation#directory simulated directory} lose power together.
+     * Sometimes all systems that use a {@linkplain Simulation#directory simulated directory} lose power together. See
+     * {@link RandomFaults} for the brief crashes during calls.
      */
     CRASH,
 

@@ -1,5 +1,6 @@
 package io.ringsim.protocols;
 
+import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,12 +14,14 @@ import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.runtime.Delays;
 import io.ringsim.runtime.KeyValueCall;
 import io.ringsim.runtime.Model;
+import io.ringsim.runtime.RandomFault;
 import io.ringsim.runtime.Recorder;
 import io.ringsim.runtime.Recorder.Mark;
 import io.ringsim.runtime.Simulation;
 import io.ringsim.runtime.SimulationSweep;
 import io.ringsim.runtime.junit.SimulationTest;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -73,6 +76,32 @@ class ConflictReportTest {
     @Test
     void laterMessagesDoNotDisplaceThoseOfTheConflict() {
         assertThat(reportOfLostWrite(50, 25_000)).containsSubsequence(lines(1000, 50));
+    }
+
+    @Tag("full")
+    @Test
+    void theReportIsAboutALaterSeedIfTheFirstHasTooManyInjectionsToShrink() {
+        var isFirstRun = new AtomicBoolean(true);
+        var thrown = catchThrowable(() -> SimulationSweep.seeds(3)
+                .delays(Delays.NONE)
+                .faults(RandomFault.PAUSE)
+                .run(simulation -> {
+                    var store = simulation.start("store", Behaviors.<String>ignore());
+                    var history = simulation.history(Model.register(null));
+                    var read = history.begin("bob", KeyValueCall.read());
+                    send(simulation, store, 0, 1);
+                    if (isFirstRun.getAndSet(false)) {
+                        simulation.faults().start();
+                        simulation.events().scheduleEvery(0, ofMillis(20).toNanos(), () -> {
+                            history.begin("ann", KeyValueCall.read()).failed();
+                            store.tell("work");
+                        });
+                        simulation.runUntil(() -> simulation.injections().size() > 20, ofHours(1));
+                    }
+                    read.returned(Optional.of(1));
+                }));
+
+        assertThat(thrown).hasMessageContaining("3 of 3 seeds failed, simplest with seed 2");
     }
 
     @Tag("full")
