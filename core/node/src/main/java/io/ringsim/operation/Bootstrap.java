@@ -20,7 +20,7 @@ import org.apiguardian.api.API;
  * is already JOINING, or that chose tokens in an earlier attempt, resumes with those tokens. Immutable.
  *
  * @param tokens the tokens that the node will own; if empty and there is no {@code allocation}, the settings of the
- *     host or the scenario choose them. The Cassandra 0.6 profile then chooses a token by load
+ *     host or the scenario choose them. In a scenario of Cassandra 0.6, the node then chooses a token by load
  * @param allocation how the node allocates its tokens if {@code tokens} is empty
  */
 @API(status = API.Status.EXPERIMENTAL)

@@ -126,7 +126,7 @@ public final class CallHistory<C, R extends @Nullable Object> {
             } else {
                 begun.unknown();
                 var cause = TestIdentity.rootCause(thrown);
-                if (defect == null && (cause instanceof AssertionError || TestIdentity.isProgrammingError(cause))) {
+                if (defect == null && TestIdentity.isDefect(cause)) {
                     defect = new Violated("a call of " + name, "failed: " + call + " threw " + cause, cause);
                 }
                 recorded.completeExceptionally(thrown);

@@ -59,7 +59,7 @@ public final class ConcurrentClients {
         }
 
         /**
-         * {@return the key for which the clients contend now} It is the same for all calls of a burst.
+         * {@return the key for which the clients contend now} It changes with some of the bursts.
          *
          * @param keys the keys of the test, in the same order for every call; not empty
          */
@@ -115,7 +115,8 @@ public final class ConcurrentClients {
      * @param clients the number of clients, at least 1; see {@link CallHistory} for the number that a model tolerates
      * @param calls the number of calls of all clients together, at least 1
      * @param call starts one call without waiting, usually with {@link CallHistory#record}. It returns a stage that
-     *     completes with the call, exceptionally after a timeout. An exception that it throws ends the run.
+     *     completes with the call, exceptionally after a timeout. An exception that it throws ends the run, and so
+     *     does a stage that fails with an {@code AssertionError} or a programming error, such as a null pointer.
      * @throws IllegalArgumentException if {@code clients} or {@code calls} is less than 1
      */
     public static void run(Simulation simulation, int clients, int calls, Function<Client, CompletionStage<?>> call) {
@@ -172,8 +173,14 @@ public final class ConcurrentClients {
             callsToEnd--;
             if (failure == null) {
                 failuresInARow[index] = 0;
-                fastestCallNanos = Math.min(fastestCallNanos, world.clock.nanos() - start);
+                long elapsed = world.clock.nanos() - start;
+                if (elapsed > 0) { // a call that completes at once, as from a cache, has made no round trip
+                    fastestCallNanos = Math.min(fastestCallNanos, elapsed);
+                }
                 scheduleCall(index, callsInARow - 1, spread, choices);
+            } else if (TestIdentity.isDefect(failure)) {
+                world.pendingErrors.throwLater(new AssertionError(
+                        "a call of " + client.name() + " threw " + TestIdentity.rootCause(failure), failure));
             } else {
                 int doublings = Math.min(failuresInARow[index]++, MAX_BACKOFF_DOUBLINGS);
                 world.events.schedule(MIN_BACKOFF.toNanos() << doublings, () -> isBusy[index] = false);

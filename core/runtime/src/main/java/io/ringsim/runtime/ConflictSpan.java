@@ -6,7 +6,8 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * The part of a timeline between the calls that cannot be ordered. A report neither folds nor omits its messages.
+ * The part of a timeline between the calls that cannot be ordered. A report does not fold its messages. If there
+ * are more than 1,000, it lists those around each call, and the timeline file has the others.
  *
  * @param moments the virtual times at which the calls start and end, in ascending order; not empty
  */

@@ -56,4 +56,10 @@ public record TestIdentity(String name, Class<?> source) {
         }
         return last;
     }
+
+    /** Returns whether a call has failed because of a bug, and not because of a fault such as a timeout. */
+    static boolean isDefect(Throwable thrown) {
+        var cause = rootCause(thrown);
+        return cause instanceof AssertionError || isProgrammingError(cause);
+    }
 }

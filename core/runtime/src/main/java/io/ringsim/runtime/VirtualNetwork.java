@@ -278,7 +278,6 @@ public final class VirtualNetwork {
     }
 
     /** {@return the number of payload bytes delivered so far} */
-    @API(status = API.Status.INTERNAL)
     public long bytes() {
         return bytes;
     }

@@ -97,8 +97,8 @@
  *
  * <p>If a guardian fails, the run call throws {@link io.ringsim.runtime.ActorFailedException}. Other unsupervised failures are
  * collected in {@code simulation.failures()}. An endless run stops at
- * {@link io.ringsim.runtime.SimulationSettings#stepLimit() the step limit}.
- * A single turn that loops or blocks for longer than
+ * {@link io.ringsim.runtime.SimulationSettings#stepLimit() the step limit}, or when another thread calls
+ * {@code simulation.abort()}. A single turn that loops or blocks for longer than
  * {@link io.ringsim.runtime.SimulationSettings#turnTimeout() the turn timeout} (30 s of real time) is repeatedly logged
  * with its stack trace and interrupted. If the interrupt ends the turn, the run call throws {@code WorldViolationException}.
  *

@@ -68,6 +68,22 @@ class ConcurrentClientsTest {
     }
 
     @Test
+    void anAssertionOnTheResultOfACallFailsTheRun() {
+        try (var simulation = Simulation.seeded(1)) {
+            var server = server(simulation);
+            var history = simulation.history(ECHO);
+
+            assertThatThrownBy(() -> ConcurrentClients.run(
+                            simulation,
+                            2,
+                            10,
+                            client -> echo(history, server, client.name(), "a")
+                                    .thenAccept(reply -> assertThat(reply).isEqualTo("b"))))
+                    .hasMessageContainingAll("a call of c", "but was: \"a\"");
+        }
+    }
+
+    @Test
     void clientsContendEvenWithManyKeys() {
         var output = standardErrorOf(() -> SimulationSweep.seeds(2).run(simulation -> {
             var server = server(simulation);

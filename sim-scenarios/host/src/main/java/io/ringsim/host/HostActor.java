@@ -44,6 +44,7 @@ import io.ringsim.operation.JoinRequest;
 import io.ringsim.operation.Move;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.Repair;
+import io.ringsim.operation.Replace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Randomness;
@@ -201,7 +202,6 @@ final class HostActor extends AbstractBehavior<Command> {
         this.wiring = new HostWiring(
                 settings, parts, layer, links, node -> absenceOf(node).withheld());
         this.nodes = new HostedNodes(starts.nodes(), supervisor.isPresent());
-        starts.interruptedReplacements().forEach(nodes::add);
         this.readiness = context.spawn(
                 ReadinessLogger.create(context.getSelf(), settings, disks, supervisor.isPresent(), layer.hosts()),
                 "readiness");
@@ -445,7 +445,10 @@ final class HostActor extends AbstractBehavior<Command> {
                     .ifPresent(node -> updater.tell(new SchemaFileUpdater.Observed(node, state.schema()))));
         }
         if (nodes.isLoading(state.node())) {
-            nodes.recordLoaded(state.node(), state.record());
+            boolean isAddedReplacement = starts.addition(state.node())
+                    .filter(Replace.class::isInstance)
+                    .isPresent();
+            nodes.recordLoaded(state.node(), state.record(), isAddedReplacement);
             joinOnceAllLoaded();
         }
         publishNodeChanges();
@@ -631,17 +634,12 @@ final class HostActor extends AbstractBehavior<Command> {
         if (refusal.isPresent()) {
             return refuse(replyTo, refusal.get());
         }
-        boolean isNew = !nodes.has(node);
-        boolean canChange =
-                nodes.isUnusedAddition(node) && starts.locationOf(node).equals(request.location());
-        if (isNew || canChange) {
+        if (!nodes.has(node)) {
             try {
                 starts.add(request);
             } catch (IOException failed) {
                 return refuse(replyTo, "cannot write to the data directory: " + failed.getMessage());
             }
-        }
-        if (isNew) {
             nodes.add(node);
             scheduleRepairs(node);
             start(node);
@@ -661,7 +659,10 @@ final class HostActor extends AbstractBehavior<Command> {
         } else if (request.location().toString().chars().anyMatch(Character::isISOControl)) {
             return Optional.of("the datacenter and rack of " + node + " must not contain tabs or line breaks");
         } else if (nodes.has(node)) {
-            return Optional.empty();
+            // After a restart, the node would continue with the kind of request that the host has stored.
+            return starts.addition(node)
+                    .filter(first -> first.kind() != request.kind())
+                    .map(first -> node + " was created for a " + first.name() + "; repeat that, or use another name");
         } else if (following.isPresent()) {
             return Optional.of("follow-cluster needs one node per member; start another member instead");
         } else if (isNameInUse(node)) {

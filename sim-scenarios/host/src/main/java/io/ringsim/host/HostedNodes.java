@@ -121,12 +121,6 @@ final class HostedNodes {
                 && current.isOutsideRing();
     }
 
-    /** Returns whether a node was added and has not begun to join, so that another request may take the place of its first one. */
-    boolean isUnusedAddition(NodeId node) {
-        var current = known.get(node);
-        return added.contains(node) && canRetryAddition(node) && current != null && current.mode() == Mode.STARTING;
-    }
-
     /** Only a node that starts waits for its vote. Otherwise one vacancy would make all hosts without a voter unready. */
     void observe(Node.State state, String host) {
         if (actors.containsKey(state.node())) {
@@ -212,7 +206,13 @@ final class HostedNodes {
         known.put(node, HostedNode.of(node).with(Optional.of(reason)));
     }
 
-    void recordLoaded(NodeId node, NodeRecord record) {
+    /**
+     * Records the state that a node has loaded from disk.
+     *
+     * @param isAddedReplacement whether a caller has added the node to replace a member. Such a node never joins by itself: the
+     *     member may be back, and must not be replaced at its next outage
+     */
+    void recordLoaded(NodeId node, NodeRecord record, boolean isAddedReplacement) {
         boolean isNew = record.stage() == Stage.NEEDS_BOOTSTRAP || record.stage() == Stage.IN_PROGRESS;
         if (isNew && cancelling.contains(node)) {
             cancelled.add(node);
@@ -223,6 +223,8 @@ final class HostedNodes {
                                     ? "request it again"
                                     : "run ringsim admin resume --node " + ShellWord.quoted(node.value()))
                             + ", or restart the host"));
+        } else if (isNew && isAddedReplacement && added.add(node)) {
+            problem(node, Optional.of("it has not replaced the dead node; request the replacement again"));
         } else if (isNew && !added.contains(node)) {
             newNodes.add(node);
         }

@@ -44,7 +44,6 @@ final class NodeStartup {
     private final Randomness random;
 
     private final SortedMap<NodeId, JoinRequest> added = new TreeMap<>();
-    private final List<NodeId> interruptedReplacements = new ArrayList<>();
 
     NodeStartup(HostSettings settings, HostDisks disks, ActorSystem<?> system) throws IOException {
         this.disks = disks;
@@ -58,9 +57,6 @@ final class NodeStartup {
                     .stage();
             if (stage == NodeRecord.Stage.IN_PROGRESS || stage == NodeRecord.Stage.COMPLETED) {
                 added.put(node.node(), withTokens(node));
-            }
-            if (stage == NodeRecord.Stage.IN_PROGRESS && node instanceof Replace) {
-                interruptedReplacements.add(node.node());
             }
         }
     }
@@ -79,12 +75,9 @@ final class NodeStartup {
         }
     }
 
-    /**
-     * Returns the added nodes that were replacing a member when the host stopped. They wait for the request to be repeated: the
-     * member may be back, and must not be replaced at its next outage.
-     */
-    List<NodeId> interruptedReplacements() {
-        return List.copyOf(interruptedReplacements);
+    /** Returns the request for which a node was added; empty if the settings list the node. */
+    Optional<JoinRequest> addition(NodeId node) {
+        return Optional.ofNullable(added.get(node));
     }
 
     /** Returns the configured nodes, followed by the added ones. */
@@ -93,7 +86,7 @@ final class NodeStartup {
                 .toList();
     }
 
-    /** Durably registers a node that the settings do not list, or changes the request by which it joins. */
+    /** Durably registers a node that the settings do not list. */
     void add(JoinRequest request) throws IOException {
         var next = new TreeMap<>(added);
         next.put(request.node(), request);
@@ -110,7 +103,7 @@ final class NodeStartup {
             return request;
         }
         var node = request.node();
-        var configured = settings.nodes().getOrDefault(node, List.of());
+        var configured = configuredTokens(node);
         var allocation = configured.isEmpty() ? allocation() : Optional.<TokenChoice>empty();
         var tokens = configured.isEmpty() && allocation.isEmpty() ? random(node) : configured;
         return request instanceof Join
@@ -206,7 +199,7 @@ final class NodeStartup {
             return addedNode.allocation();
         }
         return allocation()
-                .filter(any -> givenTokens(node).isEmpty()
+                .filter(any -> configuredTokens(node).isEmpty()
                         && settings.joining().replaced(node).isEmpty());
     }
 
@@ -218,14 +211,13 @@ final class NodeStartup {
         return isOff ? Optional.empty() : Optional.of(new TokenChoice(joining.tokens(), joining.allocateFor()));
     }
 
-    private List<Token> givenTokens(NodeId node) {
-        var addedNode = added.get(node);
-        return addedNode != null ? addedNode.tokens() : settings.nodes().getOrDefault(node, List.of());
+    private List<Token> configuredTokens(NodeId node) {
+        return settings.nodes().getOrDefault(node, List.of());
     }
 
     /** Returns the configured tokens of a node, or random ones. Repeated calls return the same tokens. */
     List<Token> tokensOf(NodeId node) {
-        var given = givenTokens(node);
+        var given = configuredTokens(node);
         return given.isEmpty() ? random(node) : given;
     }
 

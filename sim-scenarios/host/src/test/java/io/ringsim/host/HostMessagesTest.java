@@ -139,13 +139,29 @@ class HostMessagesTest {
     }
 
     @Test
-    void aRefusedNodeAcceptsAnotherRequest() {
-        assertThat(run(Replace.of("shop-4", "shop-3", HERE))).isInstanceOf(Refused.class);
+    void aRefusedNodeAcceptsOtherTokensButNoOtherLocationOrKindOfRequest() {
+        members.await(send(RingHost.AwaitReady::new));
+        assertThat(run(Bootstrap.of("shop-4", HERE, ring().tokensOf(THIRD)))).isInstanceOf(Refused.class);
         assertThat(run(Bootstrap.of("shop-4", new Location("dc1", "r2"), 2)).reason())
                 .contains("is located in dc1:r1");
+        assertThat(run(Join.of("shop-4", HERE, 2)).reason()).contains("was created for a bootstrap");
 
         assertThat(run(Bootstrap.of("shop-4", HERE, 2))).isInstanceOf(Completed.class);
         assertThat(ring().tokensOf(new NodeId("shop-4"))).hasSize(2);
+    }
+
+    @Tag("full")
+    @Test
+    void aRefusedReplacementDoesNotResumeWhenItsNodeRestarts() {
+        assertThat(run(Replace.of("shop-4", "shop-3", HERE))).isInstanceOf(Refused.class);
+        members.await(send(replyTo -> new RingHost.StopNode("shop-4", replyTo)));
+
+        var started = members.await(send(replyTo -> new RingHost.StartNode("shop-4", replyTo)));
+        members.await(send(replyTo -> new RingHost.CrashNode("shop-3", replyTo)));
+        members.runFor(60);
+
+        assertThat(started.reason()).contains("request the replacement again");
+        assertThat(ring().nodes()).contains(THIRD);
     }
 
     @Test

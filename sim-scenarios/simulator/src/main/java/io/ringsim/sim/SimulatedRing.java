@@ -114,7 +114,8 @@ public interface SimulatedRing extends AutoCloseable {
      * member coordinates the removal of a dead node; {@link SimulatedNode#operate} chooses one.
      *
      * <p>A request that cannot run has the outcome {@link Operation.Refused}: for example, if its node is unknown or down,
-     * if it contradicts the node's location or earlier join, or if it names a directory outside the simulation.
+     * if it contradicts the node's location or earlier join, or if it names a directory outside the simulation. A
+     * request that no step can express is not in the lock file, so a replay does not repeat its refusal.
      */
     RunningOperation operate(Request request);
 
