@@ -12,6 +12,7 @@ import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.SourceChoice;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
@@ -32,6 +33,7 @@ public record Bootstrap(NodeId node, Location location, List<Token> tokens, Opti
     /** Creates the request with an unmodifiable copy of the tokens. */
     @API(status = API.Status.INTERNAL)
     public Bootstrap {
+        Objects.requireNonNull(location, "location");
         tokens = List.copyOf(tokens);
     }
 

@@ -11,6 +11,7 @@ import io.ringsim.ring.movement.MovementPlan;
 import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.SourceChoice;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
@@ -30,6 +31,7 @@ public record Join(NodeId node, Location location, List<Token> tokens, Optional<
     /** Creates the request with an unmodifiable copy of the tokens. */
     @API(status = API.Status.INTERNAL)
     public Join {
+        Objects.requireNonNull(location, "location");
         tokens = List.copyOf(tokens);
     }
 

@@ -12,6 +12,7 @@ import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.SourceChoice;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
@@ -28,7 +29,9 @@ import org.apiguardian.api.API;
 public record Replace(NodeId node, NodeId replaced, Location location) implements JoinRequest {
     /** Applications call {@link #of}. */
     @API(status = API.Status.INTERNAL)
-    public Replace {}
+    public Replace {
+        Objects.requireNonNull(location, "location");
+    }
 
     /** {@return a request that the named node, in the given datacenter and rack, replaces a dead member} */
     public static Replace of(String node, String dead, Location location) {

@@ -59,7 +59,7 @@ public record StreamRanges(NodeId node, NodeId target, String keyspace, List<Str
         return new StreamRanges(new NodeId(node), new NodeId(target), keyspace, List.of(), List.of());
     }
 
-    /** {@return a copy that streams only these tables, or all if there are none} */
+    /** {@return a copy that streams only these tables, or all if there are none} A simulated table without rows cannot be named. */
     public StreamRanges withTables(String... names) {
         return new StreamRanges(node, target, keyspace, List.of(names), ranges);
     }
@@ -164,8 +164,8 @@ public record StreamRanges(NodeId node, NodeId target, String keyspace, List<Str
                 .toList();
         for (var table : tables) {
             if (!existing.contains(table)) {
-                return steps.invalid(
-                        "Table " + keyspace + "." + table + " does not exist; the keyspace has " + existing);
+                return steps.invalid("Table " + keyspace + "." + table
+                        + " does not exist, or has only sizes; the tables with rows are " + existing);
             }
         }
         steps.report(

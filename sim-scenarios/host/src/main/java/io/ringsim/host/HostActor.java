@@ -130,6 +130,9 @@ final class HostActor extends AbstractBehavior<Command> {
     /** Valid node names, also used for actors and directories. The final digit avoids clashes with other child actors. */
     private static final Pattern NODE_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,126}\\d");
 
+    /** Control characters and unpaired surrogates, which the file of added nodes cannot store. */
+    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cs}]");
+
     private final HostSettings settings;
     private final ClusterLayer layer;
     private final HostLinks links;
@@ -656,8 +659,8 @@ final class HostActor extends AbstractBehavior<Command> {
             return Optional.of("this host is " + phase);
         } else if (!request.tokens().stream().allMatch(partitioner::owns)) {
             return Optional.of("the tokens of " + node + " are not those of the ring's " + partitioner.name());
-        } else if (request.location().toString().chars().anyMatch(Character::isISOControl)) {
-            return Optional.of("the datacenter and rack of " + node + " must not contain tabs or line breaks");
+        } else if (UNPRINTABLE.matcher(request.location().toString()).find()) {
+            return Optional.of("the datacenter and rack of " + node + " must consist of printable characters");
         } else if (nodes.has(node)) {
             // After a restart, the node would continue with the kind of request that the host has stored.
             return starts.addition(node)

@@ -221,8 +221,8 @@ final class HostedNodes {
                     Optional.of("its join was cancelled; "
                             + (isEmbedded
                                     ? "request it again"
-                                    : "run ringsim admin resume --node " + ShellWord.quoted(node.value()))
-                            + ", or restart the host"));
+                                    : "run ringsim admin resume --node " + ShellWord.quoted(node.value())
+                                            + ", or restart the host")));
         } else if (isNew && isAddedReplacement && added.add(node)) {
             problem(node, Optional.of("it has not replaced the dead node; request the replacement again"));
         } else if (isNew && !added.contains(node)) {

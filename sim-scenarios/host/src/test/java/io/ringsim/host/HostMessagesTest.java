@@ -170,6 +170,7 @@ class HostMessagesTest {
         var requests = List.of(
                 Bootstrap.of("shop-4", HERE, List.of(token)),
                 Bootstrap.of("shop-4", new Location("dc1", "r1\n"), 4),
+                Bootstrap.of("shop-4", new Location("dc1", "r" + Character.MIN_SURROGATE), 4),
                 Join.of("x".repeat(300) + "-1", HERE, 4),
                 Move.of("shop-1", token),
                 Repair.of("shop-1").withRange(new TokenRange(token, Partitioner.BYTE_ORDERED.parse("cd"))),

@@ -41,7 +41,8 @@ record RequestSteps(ScriptedRun run, Request request, Optional<NodeId> receiver)
         var needed = joins ? request.dead().stream().toList() : List.of(node, receiver.orElse(node));
         for (var name : needed) {
             if (ring().find(name).isEmpty()) {
-                return refused(Cause.NOT_A_MEMBER, name + " is not a node of the ring; bootstrap it first");
+                return refused(
+                        Cause.NOT_A_MEMBER, name + " is not a node of the ring; check the name, or bootstrap it first");
             }
         }
         if (request instanceof Replace replace && !hasCrashed(replace.replaced())) {

@@ -57,6 +57,8 @@ final class RingHandle implements SimulatedRing {
     /** The number of conditions and listeners of the caller that are running. The simulation is then inside a step. */
     private int callbacks;
 
+    private boolean hasWatcherFailed;
+
     RingHandle(RingControl control, Runnable onClose) {
         this.control = control;
         this.ring = control.parts().ring;
@@ -376,7 +378,21 @@ final class RingHandle implements SimulatedRing {
     @Override
     public void watchSessions(Consumer<? super SessionMessage> watcher) {
         requireNoCallback();
-        ring.probes().observeMessages(message -> notifyListener(() -> watcher.accept(message)));
+        ring.probes().observeMessages(message -> notifyWatcher(watcher, message));
+    }
+
+    /** Throws the first failure of a watcher from the test's wait. Thrown here, it would only fail the stream session. */
+    private void notifyWatcher(Consumer<? super SessionMessage> watcher, SessionMessage message) {
+        try {
+            notifyListener(() -> watcher.accept(message));
+        } catch (RuntimeException | AssertionError failure) {
+            if (!hasWatcherFailed) {
+                hasWatcherFailed = true;
+                simulation().events().schedule(0, () -> {
+                    throw failure;
+                });
+            }
+        }
     }
 
     private void notifyListener(Runnable listener) {

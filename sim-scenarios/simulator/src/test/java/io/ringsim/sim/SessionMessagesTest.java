@@ -6,6 +6,7 @@ import static io.ringsim.streaming.SessionMessage.Type.PREPARE;
 import static io.ringsim.streaming.SessionMessage.Type.RETRY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ringsim.operation.StreamRanges;
 import io.ringsim.spi.RangeStreamer.Direction;
@@ -55,6 +56,21 @@ class SessionMessagesTest {
         boolean hasComplete = !profile.equals("0.6");
         assertBothEndsReport(oneFile(profile), hasComplete);
         assertBothEndsReport(SimulatedRing.ofNodes(3).profile(profile).rows(20), hasComplete);
+    }
+
+    @Test
+    void theFailureOfAWatcherIsThrownByTheWait() {
+        var failure = new AssertionError("unexpected message");
+
+        assertThatThrownBy(() -> {
+                    try (var ring = oneFile("ringsim").start()) {
+                        ring.watchSessions(message -> {
+                            throw failure;
+                        });
+                        stream(ring);
+                    }
+                })
+                .isSameAs(failure);
     }
 
     @Tag("agent")
