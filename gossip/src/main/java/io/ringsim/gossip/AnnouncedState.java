@@ -38,19 +38,21 @@ public record AnnouncedState(
      * Returns whether this state supersedes the known one, comparing generation and then version. True if no state is
      * known.
      */
-    public boolean isNewerThan(@Nullable AnnouncedState known) {
-        if (known == null) {
+    public boolean isNewerThan(@Nullable AnnouncedState previous) {
+        if (previous == null) {
             return true;
         }
-        return generation() != known.generation() ? generation() > known.generation() : version > known.version;
+        return generation() != previous.generation()
+                ? generation() > previous.generation()
+                : version > previous.version;
     }
 
     /** Returns whether this state differs from the known one in generation, status or unreachable peers. */
-    public boolean changesMembers(@Nullable AnnouncedState known) {
-        return known == null
-                || known.generation() != generation()
-                || known.endpoint().status() != endpoint.status()
-                || !known.unreachable().equals(unreachable);
+    public boolean changesMembers(@Nullable AnnouncedState previous) {
+        return previous == null
+                || previous.generation() != generation()
+                || previous.endpoint().status() != endpoint.status()
+                || !previous.unreachable().equals(unreachable);
     }
 
     /**

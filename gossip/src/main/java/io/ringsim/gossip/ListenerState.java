@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class ListenerState {
     private final ActorRef<? super Event> listener;
     private final IntFunction<NodeId> nodes;
-    private final BitSet known = new BitSet();
+    private final BitSet knownNodes = new BitSet();
     private final BitSet pending = new BitSet();
     private BitSet up = new BitSet();
     private boolean discoveryComplete;
@@ -42,8 +42,8 @@ public final class ListenerState {
     }
 
     /** Limits the initial endpoints to the node's own, because the listener has applied the others from its saved state. */
-    public void omitSavedPeers(Endpoint own) {
-        firstEndpoint = Optional.of(own);
+    public void omitSavedPeers(Endpoint self) {
+        firstEndpoint = Optional.of(self);
     }
 
     /** Marks a node as changed, for the next notification. */
@@ -53,8 +53,8 @@ public final class ListenerState {
 
     /** Sends the whole table if the listener knows no node yet, and otherwise only the pending changes. */
     public void publishAll(MembershipTable table) {
-        firstNodes = known.isEmpty() ? table.nodes() : NodeSet.EMPTY;
-        if (known.isEmpty()) {
+        firstNodes = knownNodes.isEmpty() ? table.nodes() : NodeSet.EMPTY;
+        if (knownNodes.isEmpty()) {
             publishAll(table.numbers(), table.endpoints());
         } else {
             publishChanges(table);
@@ -63,7 +63,7 @@ public final class ListenerState {
 
     /** Sends the initial endpoints as one list, which nodes with the same view can share. */
     public void publishAll(BitSet numbers, List<Endpoint> endpoints) {
-        known.or(numbers);
+        knownNodes.or(numbers);
         pending.clear();
         publishEndpoints(firstEndpoint.map(List::of).orElse(endpoints));
     }
@@ -80,7 +80,7 @@ public final class ListenerState {
                 .mapToObj(table)
                 .flatMap(endpoint -> endpoint == null ? Stream.of() : Stream.of(endpoint))
                 .toList();
-        known.or(pending);
+        knownNodes.or(pending);
         pending.clear();
         publishEndpoints(endpoints);
     }
@@ -91,7 +91,7 @@ public final class ListenerState {
 
     /** Sends a change of the local node's own endpoint immediately. */
     public void publishLocal(int number, Endpoint endpoint) {
-        known.set(number);
+        knownNodes.set(number);
         listener.tell(new EndpointsChanged(List.of(endpoint)));
     }
 
@@ -101,8 +101,8 @@ public final class ListenerState {
 
     public void publishRemoved(int number) {
         pending.clear(number);
-        if (known.get(number)) {
-            known.clear(number);
+        if (knownNodes.get(number)) {
+            knownNodes.clear(number);
             listener.tell(new EndpointRemoved(nodes.apply(number)));
         }
     }
@@ -118,7 +118,7 @@ public final class ListenerState {
     /** Sends the peers that went up or down since the last call. */
     public void publishReachability(BitSet members, BitSet down) {
         var now = (BitSet) members.clone();
-        now.and(known);
+        now.and(knownNodes);
         now.andNot(down);
         var wentDown = (BitSet) up.clone();
         wentDown.andNot(now);
@@ -139,7 +139,7 @@ public final class ListenerState {
         if (firstNodes.isEmpty()) {
             return peers.stream().mapToObj(nodes).toList();
         }
-        var others = (BitSet) known.clone();
+        var others = (BitSet) knownNodes.clone();
         others.andNot(peers);
         return firstNodes.without(others.stream().mapToObj(nodes).toList());
     }

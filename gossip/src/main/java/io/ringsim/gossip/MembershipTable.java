@@ -120,9 +120,9 @@ public final class MembershipTable {
 
     /** Returns the states in the chosen buckets that are newer than the peer's. */
     public List<AnnouncedState> newerThan(List<AnnouncedState> remote, List<Integer> chosen) {
-        var known = EMPTY.with(remote);
+        var remoteTable = EMPTY.with(remote);
         return statesIn(chosen).stream()
-                .filter(state -> state.isNewerThan(known.state(state.number())))
+                .filter(state -> state.isNewerThan(remoteTable.state(state.number())))
                 .toList();
     }
 
@@ -138,9 +138,9 @@ public final class MembershipTable {
     /** Returns the indexes of all nodes. The set is cached like {@link #endpoints}, and must not be modified. */
     public BitSet numbers() {
         if (numbers == null) {
-            var all = new BitSet();
-            forEach(state -> all.set(state.number()));
-            numbers = all;
+            var allNumbers = new BitSet();
+            forEach(state -> allNumbers.set(state.number()));
+            numbers = allNumbers;
         }
         return numbers;
     }

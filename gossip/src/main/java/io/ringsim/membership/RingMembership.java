@@ -180,11 +180,11 @@ public final class RingMembership implements Extension {
     }
 
     private static Location location(Config config) {
-        var known = List.of("datacenter", "rack");
+        var validKeys = List.of("datacenter", "rack");
         for (var key : new TreeSet<>(config.root().keySet())) {
-            if (!known.contains(key)) {
+            if (!validKeys.contains(key)) {
                 throw new ConfigException.BadValue(
-                        config.origin(), PATH + "." + key, "unknown key; the keys are " + known);
+                        config.origin(), PATH + "." + key, "unknown key; the keys are " + validKeys);
             }
         }
         return new Location(config.getString("datacenter"), config.getString("rack"));

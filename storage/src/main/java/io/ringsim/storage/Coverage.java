@@ -175,12 +175,12 @@ public final class Coverage {
     }
 
     private CumulativeWidths widths() {
-        var known = widths;
-        if (known == null) {
-            known = CumulativeWidths.of(ranges);
-            widths = known;
+        var cached = widths;
+        if (cached == null) {
+            cached = CumulativeWidths.of(ranges);
+            widths = cached;
         }
-        return known;
+        return cached;
     }
 
     @Override

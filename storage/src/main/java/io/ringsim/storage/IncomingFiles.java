@@ -97,10 +97,10 @@ final class IncomingFiles implements Closeable {
         synchronized (this) {
             checkReceiving(id);
             var name = new Name(id, sequence);
-            var known = files.get(name);
-            file = known == null
+            var existing = files.get(name);
+            file = existing == null
                     ? unlessObsolete(id, () -> table(id).beginReceiving(), ContentReceiver.discarding())
-                    : known;
+                    : existing;
             files.put(name, file);
         }
         if (file.received() != offset) {

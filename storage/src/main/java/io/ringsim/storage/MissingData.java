@@ -34,8 +34,8 @@ public final class MissingData {
         // Read last, because a running node may have freed a segment or dropped a table meanwhile.
         problems.keySet().retainAll(Inventory.read(disk).keySet());
         var schema = new NodeRecordFile(disk, partitioner).read().metadata().schema();
-        schema.ifPresent(known ->
-                problems.keySet().removeIf(path -> isTable(path) && known.isObsolete(TableDirectories.parse(path))));
+        schema.ifPresent(current ->
+                problems.keySet().removeIf(path -> isTable(path) && current.isObsolete(TableDirectories.parse(path))));
         return problems;
     }
 

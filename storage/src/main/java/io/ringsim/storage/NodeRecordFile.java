@@ -75,7 +75,8 @@ public final class NodeRecordFile {
         try {
             record = CODEC.read(NodeRecord.class, bytes);
         } catch (UnreadableException unreadable) {
-            throw new CorruptFileException(NAME, HEAD_BYTES, "malformed content: " + unreadable.getMessage(), REMEDY);
+            throw new CorruptFileException(
+                    NAME, HEAD_BYTES, "malformed content: " + unreadable.getMessage(), REMEDY, unreadable);
         }
         if (!record.tokens().stream().allMatch(partitioner::owns)) {
             throw new CorruptFileException(

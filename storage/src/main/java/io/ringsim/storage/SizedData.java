@@ -75,11 +75,11 @@ public final class SizedData {
 
     /** Returns the union. Of two copies of a write, it has the larger. */
     public static SizedData union(List<SizedData> parts) {
-        var all = new ArrayList<Piece>();
-        parts.forEach(part -> all.addAll(part.pieces));
-        all.sort(Comparator.comparingDouble(Piece::density).reversed());
+        var byDensity = new ArrayList<Piece>();
+        parts.forEach(part -> byDensity.addAll(part.pieces));
+        byDensity.sort(Comparator.comparingDouble(Piece::density).reversed());
         var disjoint = new ArrayList<Piece>();
-        for (var piece : merged(all)) {
+        for (var piece : merged(byDensity)) {
             disjoint.addAll(subtract(List.of(piece), disjoint));
         }
         return new SizedData(merged(disjoint));

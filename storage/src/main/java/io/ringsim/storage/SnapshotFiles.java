@@ -118,25 +118,26 @@ public record SnapshotFiles(Disk disk) {
             return CODEC.read(Snapshots.Manifest.class, body);
         } catch (UnreadableException unreadable) {
             // The checksum is valid, so the snapshot must not be deleted as corrupt.
-            throw new CorruptFileException(path, Integer.BYTES, "unknown content: " + unreadable.getMessage(), NEWER);
+            throw new CorruptFileException(
+                    path, Integer.BYTES, "unknown content: " + unreadable.getMessage(), NEWER, unreadable);
         }
     }
 
     /** Returns the complete snapshots, as {@link Snapshots.Find} describes. */
     public Snapshots.Found find(Optional<Path> root) throws IOException {
-        var found = new ArrayList<Snapshots.Stored>();
+        var snapshots = new ArrayList<Snapshots.Stored>();
         var problems = new ArrayList<String>();
-        at(root).find(root, root.isPresent() ? "" : ROOT, 0, found, problems);
-        return new Snapshots.Found(found, problems);
+        at(root).find(root, root.isPresent() ? "" : ROOT, 0, snapshots, problems);
+        return new Snapshots.Found(snapshots, problems);
     }
 
     private void find(
-            Optional<Path> root, String directory, int depth, List<Snapshots.Stored> found, List<String> problems)
+            Optional<Path> root, String directory, int depth, List<Snapshots.Stored> snapshots, List<String> problems)
             throws IOException {
         var names = disk.list(directory);
         if (names.contains(MANIFEST)) {
             try {
-                found.add(new Snapshots.Stored(root, directory, read(directory)));
+                snapshots.add(new Snapshots.Stored(root, directory, read(directory)));
             } catch (CorruptFileException corrupt) {
                 problems.add(prefixOf(root) + corrupt.getMessage());
             }
@@ -146,12 +147,16 @@ public record SnapshotFiles(Disk disk) {
             problems.add(prefixOf(root) + directory + " has SSTables, but their " + MANIFEST + " is missing; " + MERGE);
         } else if (depth < MAX_DEPTH) {
             for (var name : TableDirectories.subdirectories(disk, directory)) {
-                boolean isLive = name.equals(TableDirectories.ROOT) && disk.exists(child(directory, RealDisk.LOCK));
-                if (!isLive && !name.equals("lost+found")) {
-                    find(root, child(directory, name), depth + 1, found, problems);
+                if (mayHoldSnapshots(directory, name)) {
+                    find(root, child(directory, name), depth + 1, snapshots, problems);
                 }
             }
         }
+    }
+
+    private boolean mayHoldSnapshots(String directory, String name) throws IOException {
+        boolean isLive = name.equals(TableDirectories.ROOT) && disk.exists(child(directory, RealDisk.LOCK));
+        return !isLive && !name.equals("lost+found");
     }
 
     /** Returns the text that turns a path below the root into a path of the host. */

@@ -90,7 +90,7 @@ final class SnapshotHandlers {
         io.run(
                 Io.TaskQueue.READ,
                 () -> files.find(find.root()),
-                DiskOutcomes.replyingTo(find.replyTo(), found -> found, Maintenance.Failed::new));
+                DiskOutcomes.replyingTo(find.replyTo(), snapshots -> snapshots, Maintenance.Failed::new));
         return Behaviors.same();
     }
 
@@ -98,7 +98,8 @@ final class SnapshotHandlers {
         var tasks = new ArrayList<Io.Task<Boolean>>();
         for (var snapshot : verify.snapshots()) {
             for (var table : snapshot.manifest().tables()) {
-                table.generations().forEach(each -> tasks.add(() -> files.verify(snapshot, table.table(), each)));
+                table.generations()
+                        .forEach(generation -> tasks.add(() -> files.verify(snapshot, table.table(), generation)));
             }
         }
         verify(tasks.iterator(), verify.replyTo());

@@ -194,9 +194,9 @@ public final class Storage {
             throws IOException {
         var tables =
                 new ArrayList<>(record.metadata().schema().map(Schema::metadata).orElse(configured));
-        for (var own : LocalStore.SYSTEM_TABLES) {
-            if (!disk.list(Tables.directoryOf(own.id())).isEmpty()) {
-                tables.add(own);
+        for (var systemTable : LocalStore.SYSTEM_TABLES) {
+            if (!disk.list(Tables.directoryOf(systemTable.id())).isEmpty()) {
+                tables.add(systemTable);
             }
         }
         return tables;

@@ -108,7 +108,7 @@ final class StoreMaintenanceHandlers {
     private Behavior<LocalStore.Command> onCleanup(Maintenance.Cleanup cleanup) {
         long stopsBefore = stops.get();
         var owned = new TreeMap<String, List<TokenRange>>();
-        cleanup.owned().forEach(each -> owned.put(each.keyspace(), each.ranges()));
+        cleanup.owned().forEach(keyspaceRanges -> owned.put(keyspaceRanges.keyspace(), keyspaceRanges.ranges()));
         var done = replyingWithResult(cleanup.replyTo());
         Consumer<Long> clean = flushed -> engine.tables()
                 .cleanup(owned, record.get().metadata()::unfilledRanges, () -> stops.get() > stopsBefore, done);

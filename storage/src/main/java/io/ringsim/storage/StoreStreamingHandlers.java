@@ -182,24 +182,26 @@ final class StoreStreamingHandlers implements Closeable {
         for (var request : select.requests()) {
             engine.tables().of(request.keyspace()).forEach(table -> wanted.add(Map.entry(table, request.ranges())));
         }
-        var all = select.requests().stream()
+        var requestedRanges = select.requests().stream()
                 .flatMap(request -> request.ranges().stream())
                 .toList();
         paxosTable(select)
-                .ifPresent(table -> wanted.add(Map.entry(table, Coverage.of(all).ranges())));
+                .ifPresent(table ->
+                        wanted.add(Map.entry(table, Coverage.of(requestedRanges).ranges())));
         // A repair reports the tables that it omits. The receiver of any other stream relies on getting all rows.
-        boolean isPartial =
-                wanted.removeIf(each -> withheld.areIn(each.getKey().table().id()));
+        boolean isPartial = wanted.removeIf(
+                tableRanges -> withheld.areIn(tableRanges.getKey().table().id()));
         if (isPartial && select.repairPeer().isEmpty()) {
             throw new IOException(withheld.reason());
         }
         try {
-            for (var each : wanted) {
-                var table = each.getKey();
+            for (var tableRanges : wanted) {
+                var table = tableRanges.getKey();
                 boolean isFlushed = !tables.contains(table) || !applied.isAfter(table.unflushedFrom());
                 Assertion.SELECTION_HAS_EARLIER_WRITES.require(isFlushed, "writes before %s are unflushed", applied);
                 List<Selection.Part> parts = table.availability()
-                        .unlessDropped(() -> table.select(each.getValue()).parts(), List.of());
+                        .unlessDropped(
+                                () -> table.select(tableRanges.getValue()).parts(), List.of());
                 openFiles.addAll(parts);
                 for (var part : parts) {
                     files.add(table.availability().guarded(() -> OutgoingFiles.Outgoing.of(table, part, engine)));

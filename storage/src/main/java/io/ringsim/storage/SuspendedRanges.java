@@ -150,8 +150,9 @@ public final class SuspendedRanges {
     }
 
     private synchronized void begin(Maintenance.SetAside command) {
-        for (var each : command.ranges()) {
-            entries.add(new Entry(command, each.keyspace(), Coverage.of(each.ranges()), State.RUNNING));
+        for (var keyspaceRanges : command.ranges()) {
+            entries.add(
+                    new Entry(command, keyspaceRanges.keyspace(), Coverage.of(keyspaceRanges.ranges()), State.RUNNING));
         }
         sealed.forEach((id, ranges) -> {
             if (overlaps(id.table().keyspace(), ranges)) {

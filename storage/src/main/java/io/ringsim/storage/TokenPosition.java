@@ -53,8 +53,10 @@ public final class TokenPosition {
     private static BigInteger ofDigits(String digits, int bitsEach, int radix) {
         var position = BigInteger.ZERO;
         for (int i = 0; i < KEY_BITS / bitsEach; i++) {
-            int digit =
-                    i >= digits.length() ? 0 : radix == 0 ? digits.charAt(i) : Character.digit(digits.charAt(i), radix);
+            int digit = 0;
+            if (i < digits.length()) {
+                digit = radix == 0 ? digits.charAt(i) : Character.digit(digits.charAt(i), radix);
+            }
             position = position.shiftLeft(bitsEach).or(BigInteger.valueOf(digit));
         }
         return position;

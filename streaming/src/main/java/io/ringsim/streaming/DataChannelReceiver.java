@@ -98,7 +98,7 @@ final class DataChannelReceiver {
 
     private Element onTable(Element element, Object outcome) {
         if (outcome instanceof IoFailed failed) {
-            throw cannotWrite(failed.reason());
+            throw new SessionStreams.Failure(cannotWrite(failed.reason()));
         }
         tables.put(element.file().table(), ((Receiving) outcome).content());
         return element;
@@ -116,7 +116,7 @@ final class DataChannelReceiver {
             }
             return element;
         } catch (IOException failed) {
-            throw cannotWrite(String.valueOf(failed.getMessage()));
+            throw new SessionStreams.Failure(cannotWrite(String.valueOf(failed.getMessage())), failed);
         }
     }
 
@@ -143,7 +143,7 @@ final class DataChannelReceiver {
         return 0;
     }
 
-    private static SessionStreams.Failure cannotWrite(String reason) {
-        return new SessionStreams.Failure(new ContentFailed("cannot write: " + reason));
+    private static ContentFailed cannotWrite(String reason) {
+        return new ContentFailed("cannot write: " + reason);
     }
 }

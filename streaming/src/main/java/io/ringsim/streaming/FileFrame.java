@@ -68,22 +68,22 @@ final class FileFrame {
     private static final class GrowableBuffer {
         private ByteBuffer bytes = ByteBuffer.allocate(1 << 10).position(Integer.BYTES);
 
-        ByteBuffer ensureCapacity(int more) {
-            if (bytes.remaining() < more) {
-                bytes = ByteBuffer.allocate(2 * bytes.capacity() + more).put(bytes.flip());
+        ByteBuffer ensureCapacity(int extraBytes) {
+            if (bytes.remaining() < extraBytes) {
+                bytes = ByteBuffer.allocate(2 * bytes.capacity() + extraBytes).put(bytes.flip());
             }
             return bytes;
         }
 
         ByteBuffer frame() {
-            var all = ensureCapacity(Integer.BYTES);
-            int end = all.position();
+            var frame = ensureCapacity(Integer.BYTES);
+            int end = frame.position();
             if (end - Integer.BYTES > MAX_BODY) {
                 throw new IllegalArgumentException(
                         "cannot send a file with this many ranges: its header of " + end + " bytes exceeds the limit");
             }
-            all.putInt(0, withParity(end - Integer.BYTES));
-            return all.putInt(crc(all.slice(0, end))).flip();
+            frame.putInt(0, withParity(end - Integer.BYTES));
+            return frame.putInt(crc(frame.slice(0, end))).flip();
         }
     }
 
@@ -144,7 +144,7 @@ final class FileFrame {
         try {
             return parse(session, body);
         } catch (IllegalArgumentException e) {
-            throw new MalformedException(String.valueOf(e.getMessage()));
+            throw new MalformedException(String.valueOf(e.getMessage()), e);
         }
     }
 

@@ -33,10 +33,10 @@ record OpenTasks(
     static List<Summary> summaries(List<StreamableFile> files) {
         var summaries = new ArrayList<Summary>();
         byTable(files)
-                .forEach((table, all) -> summaries.add(new Summary(
+                .forEach((table, tableFiles) -> summaries.add(new Summary(
                         table,
-                        all.stream().mapToInt(StreamableFile::components).sum(),
-                        all.stream().mapToLong(StreamableFile::bytes).sum())));
+                        tableFiles.stream().mapToInt(StreamableFile::components).sum(),
+                        tableFiles.stream().mapToLong(StreamableFile::bytes).sum())));
         return summaries;
     }
 
@@ -69,15 +69,15 @@ record OpenTasks(
     }
 
     OpenTasks sending(TableId table, ActorRef<TransferTask.Command> task) {
-        var more = new TreeMap<>(sending);
-        more.put(table, task);
-        return new OpenTasks(more, receiving, tally);
+        var newSending = new TreeMap<>(sending);
+        newSending.put(table, task);
+        return new OpenTasks(newSending, receiving, tally);
     }
 
     OpenTasks receiving(TableId table, ActorRef<ReceiveTask.Command> task) {
-        var more = new TreeMap<>(receiving);
-        more.put(table, task);
-        return new OpenTasks(sending, more, tally);
+        var newReceiving = new TreeMap<>(receiving);
+        newReceiving.put(table, task);
+        return new OpenTasks(sending, newReceiving, tally);
     }
 
     /** Removes the table's transfer task, after all its files are durable on the peer. */

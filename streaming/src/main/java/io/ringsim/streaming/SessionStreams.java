@@ -39,7 +39,11 @@ final class SessionStreams {
         private final transient ContentFailed report;
 
         Failure(ContentFailed report) {
-            super(report.reason(), null, false, false);
+            this(report, null);
+        }
+
+        Failure(ContentFailed report, @Nullable Throwable cause) {
+            super(report.reason(), cause, false, false);
             this.report = report;
         }
     }

@@ -47,9 +47,9 @@ record StreamPlan(List<Session> sessions) {
                     .add(transfer);
         }
         var sessions = new ArrayList<Session>();
-        byPeer.forEach((peer, all) -> {
-            for (int index = 0; index < Math.min(sessionsPerPeer, all.size()); index++) {
-                sessions.add(session(self, peer, index, roundRobin(all, index, sessionsPerPeer)));
+        byPeer.forEach((peer, peerTransfers) -> {
+            for (int index = 0; index < Math.min(sessionsPerPeer, peerTransfers.size()); index++) {
+                sessions.add(session(self, peer, index, roundRobin(peerTransfers, index, sessionsPerPeer)));
             }
         });
         return new StreamPlan(sessions);
@@ -63,10 +63,10 @@ record StreamPlan(List<Session> sessions) {
         return fetched ? transfer.from() : transfer.to();
     }
 
-    private static List<Transfer> roundRobin(List<Transfer> all, int index, int sessions) {
+    private static List<Transfer> roundRobin(List<Transfer> transfers, int index, int sessions) {
         var roundRobin = new ArrayList<Transfer>();
-        for (int i = index; i < all.size(); i += sessions) {
-            roundRobin.add(all.get(i));
+        for (int i = index; i < transfers.size(); i += sessions) {
+            roundRobin.add(transfers.get(i));
         }
         return roundRobin;
     }

@@ -139,9 +139,9 @@ public final class StreamState {
     }
 
     private StreamState with(NodeId node, Peer changed) {
-        var all = new TreeMap<>(peers);
-        all.put(node, changed);
-        return new StreamState(plan, operation, Collections.unmodifiableSortedMap(all));
+        var newPeers = new TreeMap<>(peers);
+        newPeers.put(node, changed);
+        return new StreamState(plan, operation, Collections.unmodifiableSortedMap(newPeers));
     }
 
     private static double percent(long moved, long total, boolean done) {

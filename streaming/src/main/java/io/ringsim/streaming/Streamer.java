@@ -119,9 +119,9 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
     /** A running plan of this node, with the results of its finished sessions. */
     private record Running(int sessions, ActorRef<? super RangeStreamer.Event> replyTo, List<SessionResult> results) {
         Running with(SessionResult result) {
-            var more = new ArrayList<>(results);
-            more.add(result);
-            return new Running(sessions, replyTo, more);
+            var newResults = new ArrayList<>(results);
+            newResults.add(result);
+            return new Running(sessions, replyTo, newResults);
         }
 
         boolean isFinished() {

@@ -44,8 +44,9 @@ final class Throttle {
     /** Returns the cost of a paced transfer at the current rate. The transfer waits for the earlier reservations. */
     Capacity.Use use(long now) {
         long rate = bytesPerSecond;
-        return rate > 0 && now < exclusiveUntil
-                ? Capacity.Use.stalled(capacity, exclusiveUntil)
-                : new Capacity.Use(capacity, rate == 0 ? 0 : NANOS_PER_SECOND / rate);
+        if (rate > 0 && now < exclusiveUntil) {
+            return Capacity.Use.stalled(capacity, exclusiveUntil);
+        }
+        return new Capacity.Use(capacity, rate == 0 ? 0 : NANOS_PER_SECOND / rate);
     }
 }

@@ -19,7 +19,7 @@ import org.objectweb.asm.Opcodes;
 /** Resolves the supertypes of one class loader's classes by reading class files, without loading them. Thread-safe. */
 final class ClassHierarchy {
     private final WeakReference<ClassLoader> loader;
-    private final Map<String, Declared> known = new ConcurrentHashMap<>();
+    private final Map<String, Declared> declarations = new ConcurrentHashMap<>();
 
     /** The direct supertypes of a type, and the methods that it implements. */
     private record Declared(List<String> parents, Set<String> methods) {}
@@ -52,10 +52,10 @@ final class ClassHierarchy {
     }
 
     private Declared declared(String type) {
-        var declared = known.get(type);
+        var declared = declarations.get(type);
         if (declared == null) { // not computeIfAbsent: reading may load classes, and so return here
             declared = read(type);
-            known.put(type, declared);
+            declarations.put(type, declared);
         }
         return declared;
     }

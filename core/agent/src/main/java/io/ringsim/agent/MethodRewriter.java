@@ -58,6 +58,11 @@ final class MethodRewriter extends MethodVisitor {
             }
             return;
         }
+        emitRedirectedCall(opcode, type, name, descriptor, isInterface);
+    }
+
+    /** Emits the hook that replaces a call, or the call itself if no rule applies to it. */
+    private void emitRedirectedCall(int opcode, String type, String name, String descriptor, boolean isInterface) {
         var unsupported = Rules.unsupported(type, name);
         if (unsupported != null) {
             owner.markChanged();

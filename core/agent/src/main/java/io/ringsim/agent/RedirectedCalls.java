@@ -75,9 +75,9 @@ final class RedirectedCalls {
     }
 
     Map<String, String> all() {
-        var all = new LinkedHashMap<String, String>();
-        targets.forEach(
-                (call, hook) -> all.put(call, hook.owner().replace('/', '.') + "." + hook.name() + hook.descriptor()));
-        return all;
+        var hooksByCall = new LinkedHashMap<String, String>();
+        targets.forEach((call, hook) ->
+                hooksByCall.put(call, hook.owner().replace('/', '.') + "." + hook.name() + hook.descriptor()));
+        return hooksByCall;
     }
 }

@@ -81,7 +81,7 @@ final class RewrittenClasses {
     }
 
     private static boolean findsHooks(ClassLoader loader) {
-        URL found = loader.getResource(HOOKS_RESOURCE);
-        return found != null;
+        URL hooksResource = loader.getResource(HOOKS_RESOURCE);
+        return hooksResource != null;
     }
 }

@@ -154,11 +154,16 @@ final class TimeRules {
     }
 
     private static void streams(RedirectedCalls calls) {
-        String any = "java/util/stream/BaseStream";
-        for (String owner : new String[] {any, "java/util/stream/Stream"}) {
-            String descriptor = "()L" + any + ";";
+        String baseStream = "java/util/stream/BaseStream";
+        for (String owner : new String[] {baseStream, "java/util/stream/Stream"}) {
+            String descriptor = "()L" + baseStream + ";";
             calls.put(
-                    THREAD_HOOKS, owner, "parallel", descriptor, "parallel", RedirectedCalls.receiver(any, descriptor));
+                    THREAD_HOOKS,
+                    owner,
+                    "parallel",
+                    descriptor,
+                    "parallel",
+                    RedirectedCalls.receiver(baseStream, descriptor));
         }
         for (String type : new String[] {"IntStream", "LongStream", "DoubleStream"}) {
             String owner = "java/util/stream/" + type;

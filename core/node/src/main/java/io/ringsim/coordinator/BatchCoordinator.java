@@ -64,13 +64,13 @@ final class BatchCoordinator {
     private final TreeSet<NodeId> replicas = new TreeSet<>();
     private final SortedMap<NodeId, Rejection> rejections = new TreeMap<>();
     private final TreeSet<NodeId> stored = new TreeSet<>();
-    private final List<NodeId> asked;
+    private final List<NodeId> contacted;
     private int written;
 
     private BatchCoordinator(ActorContext<Replicas.Event> context, Setup setup) {
         this.context = context;
         this.setup = setup;
-        this.asked = new ArrayList<>(setup.batchlogNodes());
+        this.contacted = new ArrayList<>(setup.batchlogNodes());
     }
 
     static Behavior<Replicas.Event> create(Setup setup) {
@@ -88,7 +88,7 @@ final class BatchCoordinator {
             return;
         }
         var self = setup.replicas().self();
-        for (var batchlogNode : asked) {
+        for (var batchlogNode : contacted) {
             if (batchlogNode.equals(self)) {
                 setup.coordinator().tell(new Coordinator.FromPeer(self, message));
             } else {
@@ -118,10 +118,10 @@ final class BatchCoordinator {
         } else {
             stored.add(answered.replica());
         }
-        if (rejections.size() == asked.size()) {
+        if (rejections.size() == contacted.size()) {
             askOtherPeers();
         }
-        int able = asked.size() - rejections.size();
+        int able = contacted.size() - rejections.size();
         if (able == 0) {
             return end(new WriteOutcome.WriteFailed(
                     batchlogLevel(), 0, setup.batchlogResponses(), WriteType.BATCH_LOG, rejections));
@@ -136,15 +136,15 @@ final class BatchCoordinator {
     /** Sends the entry to further live peers of the same datacenter, if there are any. */
     private void askOtherPeers() {
         var view = setup.ring().view();
-        var datacenter = view.location(asked.get(0)).datacenter();
+        var datacenter = view.location(contacted.get(0)).datacenter();
         var others = view.ring().nodes().stream()
                 .filter(node ->
                         setup.ring().up().contains(node) && !setup.ring().hasHandedOver(node))
-                .filter(node -> !asked.contains(node)
+                .filter(node -> !contacted.contains(node)
                         && view.location(node).datacenter().equals(datacenter))
                 .limit(setup.batchlogNodes().size())
                 .toList();
-        asked.addAll(others);
+        contacted.addAll(others);
         others.forEach(node -> setup.replicas().node().send(node, new StoreBatch(setup.id(), setup.writes())));
     }
 
@@ -161,7 +161,7 @@ final class BatchCoordinator {
                                 .traced(new Coordinator.Substep(
                                         new Coordinator.Write(write, setup.level(), setup.ring(), outcomes)))));
         return Behaviors.receive(Replicas.Event.class)
-                .onMessage(WriteFinished.class, one -> onOutcome(one.outcome()))
+                .onMessage(WriteFinished.class, finished -> onOutcome(finished.outcome()))
                 .onMessage(Answered.class, stored -> Behaviors.same())
                 .onMessageEquals(TimedOut.INSTANCE, () -> end(new WriteTimedOut(setup.level(), 0, 1, setup.type())))
                 .build();

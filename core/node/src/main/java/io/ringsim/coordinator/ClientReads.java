@@ -47,8 +47,8 @@ final class ClientReads {
         var localDatacenter = ring.view().location(setup.self()).datacenter();
         read.ofAll(replica ->
                         !isLocal || ring.view().location(replica).datacenter().equals(localDatacenter))
-                .ifPresent(all ->
-                        begin(round, all, ring, ConsistencyLevel.ANY, Optional.empty(), requests.discardingClient()));
+                .ifPresent(plan ->
+                        begin(round, plan, ring, ConsistencyLevel.ANY, Optional.empty(), requests.discardingClient()));
     }
 
     private void begin(

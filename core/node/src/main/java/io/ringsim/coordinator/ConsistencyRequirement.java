@@ -62,7 +62,7 @@ record ConsistencyRequirement(List<Part> parts, List<Part> future) {
             Collection<TokenRing> futureRings,
             Function<TokenRing, List<NodeId>> replicasIn,
             BiFunction<TokenRing, List<NodeId>, ConsistencyRequirement> requirementOf) {
-        var all = new LinkedHashSet<Part>();
+        var allParts = new LinkedHashSet<Part>();
         for (var ring : futureRings) {
             var replicas = replicasIn.apply(ring);
             if (!natural.containsAll(replicas)) {
@@ -70,11 +70,11 @@ record ConsistencyRequirement(List<Part> parts, List<Part> future) {
                 requirementOf
                         .apply(ring, replicas)
                         .parts()
-                        .forEach(part -> all.add(
+                        .forEach(part -> allParts.add(
                                 new Part(Math.min(part.count(), part.among().size()), part.among())));
             }
         }
-        return all.isEmpty() ? this : new ConsistencyRequirement(parts, List.copyOf(all));
+        return allParts.isEmpty() ? this : new ConsistencyRequirement(parts, List.copyOf(allParts));
     }
 
     /** Returns the nodes that count only for a future ring. */
@@ -155,21 +155,21 @@ record ConsistencyRequirement(List<Part> parts, List<Part> future) {
         var factors = ConsistencyLevel.datacenters(replication);
         if (level == ConsistencyLevel.EACH_QUORUM && !factors.isEmpty()) {
             var parts = new ArrayList<Part>();
-            factors.forEach((each, factor) -> {
-                int count = ConsistencyLevel.quorumOf(replication, ring, each);
+            factors.forEach((name, factor) -> {
+                int count = ConsistencyLevel.quorumOf(replication, ring, name);
                 parts.add(part(
                         count,
                         natural,
                         pending,
-                        node -> view.location(node).datacenter().equals(each)));
+                        node -> view.location(node).datacenter().equals(name)));
             });
             return new ConsistencyRequirement(parts);
         }
         int count = level.required(replication, ring, datacenter);
         if (level == ConsistencyLevel.ANY) {
-            var all = new ArrayList<>(natural);
-            all.addAll(pending);
-            return new ConsistencyRequirement(List.of(new Part(count, all)));
+            var replicas = new ArrayList<>(natural);
+            replicas.addAll(pending);
+            return new ConsistencyRequirement(List.of(new Part(count, replicas)));
         }
         return new ConsistencyRequirement(List.of(part(
                 count,

@@ -142,7 +142,7 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
 
         /** Returns whether a node is about to stop, and passes on all hints that it gets. */
         boolean hasHandedOver(NodeId node) {
-            return topology.flatMap(known -> known.endingOf(node))
+            return topology.flatMap(current -> current.endingOf(node))
                     .filter(RingTopology.Ending::hasHandedOver)
                     .isPresent();
         }
@@ -158,7 +158,7 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
         }
 
         Optional<RingTopology.NodePlacement> placementOf(NodeId node) {
-            return topology.flatMap(known -> known.placementOf(node));
+            return topology.flatMap(current -> current.placementOf(node));
         }
 
         WritePlan planWrite(

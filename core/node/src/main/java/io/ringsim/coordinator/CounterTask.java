@@ -121,7 +121,7 @@ final class CounterTask {
         var table = setup.table().id();
         var incarnation = table.uniqueName().substring(table.table().length());
         long micros = Clock.of(context.getSystem()).timestampMicros();
-        var own = Bytes.utf8(setup.self().value() + "@" + setup.generation()
+        var shardId = Bytes.utf8(setup.self().value() + "@" + setup.generation()
                 + (setup.ringVersion() == 0 ? "" : "." + setup.ringVersion())
                 + incarnation);
         var cells = new ArrayList<Cell>();
@@ -130,11 +130,11 @@ final class CounterTask {
             long sum = 0;
             for (var cell : before.cells(increment.column())) {
                 last = Math.max(last, cell.timestamp());
-                boolean isOwn = cell.isElement() && cell.element().equals(own) && !cell.isTombstone();
+                boolean isOwn = cell.isElement() && cell.element().equals(shardId) && !cell.isTombstone();
                 sum = isOwn ? cell.value().longAt(0) : sum;
             }
             long next = sum + increment.value().longAt(0);
-            cells.add(Cell.element(increment.column(), own, last + 1, 0, 0, Bytes.ofLong(next)));
+            cells.add(Cell.element(increment.column(), shardId, last + 1, 0, 0, Bytes.ofLong(next)));
         }
         return Row.ofUnsorted(increments.clustering(), increments.liveness(), increments.deletion(), cells);
     }

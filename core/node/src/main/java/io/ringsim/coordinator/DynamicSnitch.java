@@ -109,8 +109,8 @@ final class DynamicSnitch {
     }
 
     private int score(NodeId replica, long now) {
-        var known = samples.get(replica);
-        return known == null ? 0 : known.score(now);
+        var latencies = samples.get(replica);
+        return latencies == null ? 0 : latencies.score(now);
     }
 
     private void resetIfDue(long now) {

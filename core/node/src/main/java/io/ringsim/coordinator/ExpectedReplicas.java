@@ -49,9 +49,9 @@ record ExpectedReplicas(Coordinator.RingSnapshot ring, TableId table, Key key) {
 
     /** Returns the current replicas, and those after each logged change in progress. */
     Set<NodeId> all() {
-        var all = new TreeSet<>(current());
-        rings(false).forEach(members -> all.addAll(replication().replicas(members, key.token())));
-        return all;
+        var replicas = new TreeSet<>(current());
+        rings(false).forEach(members -> replicas.addAll(replication().replicas(members, key.token())));
+        return replicas;
     }
 
     /** Returns the current ring, and the result of each logged change in progress that concerns the request. */

@@ -74,8 +74,8 @@ final class HintSegment {
 
     /** Returns the estimated heap of the loaded segment, in bytes. */
     long heapBytes() {
-        var all = totals.values().stream().reduce(Totals.NONE, Totals::plus);
-        return all.bytes() + (long) all.count() * HINT_OVERHEAD;
+        var sum = totals.values().stream().reduce(Totals.NONE, Totals::plus);
+        return sum.bytes() + (long) sum.count() * HINT_OVERHEAD;
     }
 
     boolean hasHintsFor(NodeId replica) {

@@ -569,7 +569,7 @@ final class Hints extends AbstractBehavior<Hints.Command> {
         do {
             var hint = segment.first(running.replica(), cursor);
             cursor = hint.isPresent() ? hint.get().number() + 1 : log.endOf(segment);
-            hint.ifPresent(found -> deliver(segment, found, batch));
+            hint.ifPresent(storedHint -> deliver(segment, storedHint, batch));
         } while (cursor < end && batch.inFlight < batchHints && batch.bytes < maxBytes);
         cursors.put(running.replica(), cursor);
         isWaiting = batch.inFlight > 0;

@@ -118,8 +118,9 @@ final class PaxosAssertions {
 
     private void requireQuorum(
             Assertion rule, ExpectedReplicas.Level needed, Predicate<StorageMessage.Response> counts) {
-        var voters =
-                responses.stream().filter(each -> counts.test(each.answer())).map(Replicas.Answered::replica);
+        var voters = responses.stream()
+                .filter(response -> counts.test(response.answer()))
+                .map(Replicas.Answered::replica);
         new ExpectedReplicas(ring.get(), setup.query().table(), setup.query().key())
                 .require(rule, needed, false, knownEpoch, voters.toList());
     }

@@ -213,10 +213,10 @@ final class PaxosCoordinator {
                             nextProposal, plans.paxos().alive(), plans.paxos().quorum()::isMetBy, this::prepare));
         }
         var behind = promised.entrySet().stream()
-                .filter(each -> last.filter(
-                                agreed -> agreed.isLaterThan(each.getValue().committed()))
+                .filter(promise -> last.filter(
+                                agreed -> agreed.isLaterThan(promise.getValue().committed()))
                         .isPresent())
-                .map(each -> each.getKey())
+                .map(promise -> promise.getKey())
                 .toList();
         Probe.PAXOS_COMMIT_REPEATED.reachIf(!behind.isEmpty());
         return behind.isEmpty()
@@ -302,7 +302,8 @@ final class PaxosCoordinator {
             if (accepted.size() + declined.size() < plans.paxos().alive().size()) {
                 return Behaviors.same();
             }
-            if (!(accepted.isEmpty() && failed.isEmpty()) && proposal.value().isPresent()) {
+            boolean mayBeAccepted = !accepted.isEmpty() || !failed.isEmpty();
+            if (mayBeAccepted && proposal.value().isPresent()) {
                 Probe.PAXOS_UNDECIDED.reach();
                 return end(timedOut(plans.paxos().quorum().received(accepted)));
             }

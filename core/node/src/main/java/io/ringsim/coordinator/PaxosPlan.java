@@ -44,10 +44,10 @@ record PaxosPlan(
         var pending = new ArrayList<>(view.writeTargets(keyspace.replication(), token));
         pending.removeAll(natural);
         pending.removeIf(counts.negate());
-        var all = new ArrayList<>(natural);
-        all.addAll(pending);
-        var quorum = requiring(natural.size() / 2 + 1 + pending.size(), all);
-        return new PaxosPlan(level, all.stream().filter(isAlive).toList(), quorum, requiring(0, all));
+        var participants = new ArrayList<>(natural);
+        participants.addAll(pending);
+        var quorum = requiring(natural.size() / 2 + 1 + pending.size(), participants);
+        return new PaxosPlan(level, participants.stream().filter(isAlive).toList(), quorum, requiring(0, participants));
     }
 
     /** Creates a plan whose quorum is a majority of the current replicas, and of those after each change in progress. */
@@ -64,8 +64,8 @@ record PaxosPlan(
         var natural = replicasIn.apply(view.ring());
         var quorum = majorityOf(natural)
                 .andAfter(natural, view.futureRings().values(), replicasIn, (ring, replicas) -> majorityOf(replicas));
-        var all = Stream.concat(natural.stream(), quorum.futureReplicas(natural).stream());
-        return new PaxosPlan(level, all.filter(isAlive).toList(), quorum, quorum);
+        var participants = Stream.concat(natural.stream(), quorum.futureReplicas(natural).stream());
+        return new PaxosPlan(level, participants.filter(isAlive).toList(), quorum, quorum);
     }
 
     private static Predicate<NodeId> participants(RingView view, ConsistencyLevel level, Location coordinatorLocation) {

@@ -79,9 +79,9 @@ final class PaxosTask {
         }
 
         private PaxosState<Mutation> read(Bytes value) {
-            var known = last;
-            if (known != null && known.value().equals(value)) {
-                return known.state();
+            var cached = last;
+            if (cached != null && cached.value().equals(value)) {
+                return cached.state();
             }
             try {
                 return CODEC.read(Stored.class, value.toArray()).state();
@@ -181,7 +181,7 @@ final class PaxosTask {
     }
 
     private PaxosState<Mutation> state(Partition partition) {
-        var own = PaxosState.<Mutation>initial();
+        var localState = PaxosState.<Mutation>initial();
         var streamed = PaxosState.<Mutation>initial();
         var parts = new ArrayList<PaxosState<Mutation>>();
         for (var row : partition.rows()) {
@@ -190,13 +190,13 @@ final class PaxosTask {
                 var state = cell.isTombstone() ? PaxosState.<Mutation>initial() : codec.read(cell.value());
                 parts.add(state);
                 if (cell.column().equals(column)) {
-                    own = state;
+                    localState = state;
                 } else {
                     streamed = streamed.adopt(state);
                 }
             }
         }
-        before = own.adopt(streamed);
+        before = localState.adopt(streamed);
         Assertion.PAXOS_STATE_IS_MERGED.require(
                 parts.stream().allMatch(part -> includes(before, part)), "%s has lost a vote", partitionId.key());
         return before;
@@ -207,7 +207,8 @@ final class PaxosTask {
         return other.promised().map(Ballot::micros).orElse(0L)
                         <= state.promised().map(Ballot::micros).orElse(0L)
                 && Stream.concat(other.accepted().stream(), other.committed().stream())
-                        .noneMatch(each -> each.isLaterThan(state.accepted()) && each.isLaterThan(state.committed()));
+                        .noneMatch(proposal ->
+                                proposal.isLaterThan(state.accepted()) && proposal.isLaterThan(state.committed()));
     }
 
     private void requireVote(Ballot ballot, Optional<Proposal<Mutation>> accepted) {

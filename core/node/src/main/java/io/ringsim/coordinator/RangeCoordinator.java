@@ -82,16 +82,16 @@ final class RangeCoordinator {
             List<TreeSet<NodeId>> nodes = List.of();
             int first = subranges.size();
             for (var piece : pieces(range, tokens)) {
-                var theirs = rings.stream()
+                var pieceReplicas = rings.stream()
                         .map(ring -> new TreeSet<>(replication.replicas(ring, piece.right())))
                         .toList();
                 int last = subranges.size() - 1;
-                if (last >= first && theirs.equals(nodes)) {
+                if (last >= first && pieceReplicas.equals(nodes)) {
                     subranges.set(last, new TokenRange(subranges.get(last).left(), piece.right()));
                 } else {
                     subranges.add(piece);
                 }
-                nodes = theirs;
+                nodes = pieceReplicas;
             }
         }
         var from = query.after().map(place -> place.key().token());

@@ -62,9 +62,9 @@ record RangeRound(
     @Override
     public ReadRound with(NodeId replica, StorageMessage.Response response) {
         if (response instanceof Page page) {
-            var more = new TreeMap<>(byReplica);
-            more.put(replica, page.page());
-            return new RangeRound(query, table, more, recheck);
+            var pages = new TreeMap<>(byReplica);
+            pages.put(replica, page.page());
+            return new RangeRound(query, table, pages, recheck);
         }
         throw new IllegalStateException(replica + " sent an unexpected response to a range read: " + response);
     }
@@ -130,8 +130,8 @@ record RangeRound(
         // A page that its size has ended takes its last partition for complete, although a replica may have cut it.
         boolean isRowLimit = page.rows() == query.limit();
         var next = page.end()
-                .filter(own -> isRowLimit
-                        || end.filter(place -> place.isBefore(own, table.comparator()))
+                .filter(pageEnd -> isRowLimit
+                        || end.filter(place -> place.isBefore(pageEnd, table.comparator()))
                                 .isEmpty())
                 .or(() -> end.map(place -> counted(place, page)))
                 .map(query::from);

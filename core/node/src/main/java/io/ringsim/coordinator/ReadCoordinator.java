@@ -101,9 +101,9 @@ final class ReadCoordinator {
             if (Incarnations.isObsolete(rejection)) {
                 return Optional.empty(); // a replica that still has the incarnation would return deleted rows
             }
-            var more = new TreeMap<>(refused);
-            more.put(replica, rejection.reason());
-            return plan.without(replica).map(remaining -> new Progress(remaining, more));
+            var refusals = new TreeMap<>(refused);
+            refusals.put(replica, rejection.reason());
+            return plan.without(replica).map(remaining -> new Progress(remaining, refusals));
         }
     }
 
@@ -225,7 +225,8 @@ final class ReadCoordinator {
     /** Returns the id of the next message to the replica, and awaits the response. */
     private long nextId(NodeId replica, boolean isRead) {
         // The local store responds exactly once, through one adapter for reads and one for writes.
-        long id = setup.id() + (isLocal(replica) ? (isRead ? 0 : 1) : sent++ % ClientRequests.IDS_PER_REQUEST);
+        int localOffset = isRead ? 0 : 1;
+        long id = setup.id() + (isLocal(replica) ? localOffset : sent++ % ClientRequests.IDS_PER_REQUEST);
         awaited.add(new Awaited(replica, id, isRead, phase, clock.nanos()));
         return id;
     }
@@ -369,8 +370,8 @@ final class ReadCoordinator {
         var pendingRepairs = new TreeMap<NodeId, Integer>();
         repairs.forEach((replica, missing) -> {
             if (isUp(replica)) {
-                missing.forEach(each ->
-                        setup.replicas().sendRequest(context, replica, new Mutate(nextId(replica, false), each)));
+                missing.forEach(mutation ->
+                        setup.replicas().sendRequest(context, replica, new Mutate(nextId(replica, false), mutation)));
             }
             pendingRepairs.put(replica, missing.size());
         });

@@ -127,14 +127,15 @@ record ReadPlan(
 
     /** Returns a plan that contacts every live replica matching the filter, or empty if this plan already does. */
     Optional<ReadPlan> ofAll(Predicate<NodeId> filter) {
-        var all = alive.stream().filter(filter).toList();
-        return contacts.containsAll(all)
+        var candidates = alive.stream().filter(filter).toList();
+        return contacts.containsAll(candidates)
                 ? Optional.empty()
                 : Optional.of(new ReadPlan(
                         level,
-                        all,
-                        all,
-                        new ConsistencyRequirement(List.of(new ConsistencyRequirement.Part(all.size(), all))),
+                        candidates,
+                        candidates,
+                        new ConsistencyRequirement(
+                                List.of(new ConsistencyRequirement.Part(candidates.size(), candidates))),
                         ConsistencyRequirement.NONE));
     }
 

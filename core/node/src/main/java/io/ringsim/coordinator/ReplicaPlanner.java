@@ -79,8 +79,9 @@ record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledg
             return Optional.of(new NotCoordinated("Keyspace " + keyspace + " does not exist"));
         }
         for (var table : tables) {
-            var current =
-                    schema.table(table).map(known -> known.metadata().id()).filter(table::isSameTable);
+            var current = schema.table(table)
+                    .map(definition -> definition.metadata().id())
+                    .filter(table::isSameTable);
             if (current.isEmpty()) {
                 return Optional.of(new NotCoordinated("unconfigured table " + table.table()));
             }

@@ -27,9 +27,9 @@ record ResponseResolver(PartitionQuery query, TableMetadata table, SortedMap<Nod
     }
 
     ResponseResolver with(NodeId replica, Partition partition) {
-        var more = new TreeMap<>(byReplica);
-        more.put(replica, partition);
-        return new ResponseResolver(query, table, more);
+        var responses = new TreeMap<>(byReplica);
+        responses.put(replica, partition);
+        return new ResponseResolver(query, table, responses);
     }
 
     /** Returns the merged responses, without data that is shadowed by a tombstone. */

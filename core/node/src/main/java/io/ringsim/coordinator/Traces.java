@@ -48,9 +48,9 @@ final class Traces {
             trace.add(traced.steps());
             trace.received(traced.kind(), peer);
             trace.on(Tracing.Stage.REQUEST_RESPONSE).step("Processing response from " + peer);
-            var known = stored.get(traced.session());
-            if (known != null) {
-                replicate(known.with(trace.steps()));
+            var storedRequest = stored.get(traced.session());
+            if (storedRequest != null) {
+                replicate(storedRequest.with(trace.steps()));
             }
         }
     }

@@ -121,7 +121,9 @@ final class WireSizes {
             return 0;
         }
         long bytes = of(row.clustering()) + of(row.deletion());
-        bytes += row.liveness().isEmpty() ? 0 : CELL + (row.liveness().isExpiring() ? EXPIRY : 0);
+        if (!row.liveness().isEmpty()) {
+            bytes += CELL + (row.liveness().isExpiring() ? EXPIRY : 0);
+        }
         for (int i = 0; i < row.size(); i++) {
             var cell = row.cell(i);
             bytes += LENGTH + CELL + cell.dataSize() + (cell.isExpiring() ? EXPIRY : 0);

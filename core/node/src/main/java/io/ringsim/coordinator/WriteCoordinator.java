@@ -169,7 +169,7 @@ final class WriteCoordinator {
     private List<NodeId> confirmed() {
         var acknowledgement = new Mutated(request.id());
         return responses.stream()
-                .filter(each -> acknowledgement.equals(each.answer()))
+                .filter(response -> acknowledgement.equals(response.answer()))
                 .map(Answered::replica)
                 .toList();
     }

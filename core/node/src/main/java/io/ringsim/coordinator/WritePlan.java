@@ -76,13 +76,13 @@ record WritePlan(
 
     /** Creates a plan for a write to a single node. */
     static WritePlan to(NodeId node) {
-        var one = List.of(node);
+        var replicas = List.of(node);
         return new WritePlan(
                 ConsistencyLevel.ONE,
-                one,
+                replicas,
                 List.of(),
-                one,
-                new ConsistencyRequirement(List.of(new ConsistencyRequirement.Part(1, one))));
+                replicas,
+                new ConsistencyRequirement(List.of(new ConsistencyRequirement.Part(1, replicas))));
     }
 
     /** Returns a copy that requires the acknowledgements of the given rule. */
@@ -139,8 +139,8 @@ record WritePlan(
 
     /** Returns a copy that requires an acknowledgement from every live node, however few there are. */
     WritePlan requiringAllLive() {
-        var all = new ConsistencyRequirement(List.of(new ConsistencyRequirement.Part(alive.size(), alive)));
-        return new WritePlan(level, natural, pending, alive, all);
+        var allAlive = new ConsistencyRequirement(List.of(new ConsistencyRequirement.Part(alive.size(), alive)));
+        return new WritePlan(level, natural, pending, alive, allAlive);
     }
 
     /** Returns the natural and pending replicas that are down. */

@@ -2,6 +2,7 @@ package io.ringsim.input;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Thrown when user input is invalid. None of the input has been applied. */
 public final class BadInputException extends RuntimeException {
@@ -11,7 +12,11 @@ public final class BadInputException extends RuntimeException {
     private final int count;
 
     BadInputException(List<Problem> problems, int count) {
-        super(problems.stream().map(Problem::headline).collect(Collectors.joining("\n")), null, false, false);
+        this(problems, count, null);
+    }
+
+    private BadInputException(List<Problem> problems, int count, @Nullable Throwable cause) {
+        super(problems.stream().map(Problem::headline).collect(Collectors.joining("\n")), cause, false, false);
         this.problems = List.copyOf(problems);
         this.count = count;
     }
@@ -21,9 +26,17 @@ public final class BadInputException extends RuntimeException {
         return new BadInputException(List.of(Problem.error(name, description, remedy)), 1);
     }
 
+    public static BadInputException in(String name, String description, String remedy, Throwable cause) {
+        return new BadInputException(List.of(Problem.error(name, description, remedy)), 1, cause);
+    }
+
     /** Creates an exception for an error in one line. Line 0 stands for the whole input. */
     public static BadInputException at(String name, int line, String description, String remedy) {
         return new BadInputException(List.of(Problem.error(name, Math.max(0, line), description, remedy)), 1);
+    }
+
+    public static BadInputException at(String name, int line, String description, String remedy, Throwable cause) {
+        return new BadInputException(List.of(Problem.error(name, Math.max(0, line), description, remedy)), 1, cause);
     }
 
     /** Creates an exception for an error at a place in a source. */
@@ -31,6 +44,12 @@ public final class BadInputException extends RuntimeException {
         var problems = new Problems();
         problems.error(place, description, remedy);
         return new BadInputException(problems.errors(), 1);
+    }
+
+    public static BadInputException at(SourceSpan place, String description, String remedy, Throwable cause) {
+        var problems = new Problems();
+        problems.error(place, description, remedy);
+        return new BadInputException(problems.errors(), 1, cause);
     }
 
     public List<Problem> problems() {

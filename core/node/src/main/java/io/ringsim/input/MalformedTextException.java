@@ -13,6 +13,11 @@ public final class MalformedTextException extends IllegalArgumentException {
         this.remedy = remedy;
     }
 
+    public MalformedTextException(String description, String remedy, Throwable cause) {
+        this(description, remedy);
+        initCause(cause);
+    }
+
     public String description() {
         return description;
     }

@@ -30,7 +30,7 @@ public record Problem(
         this(file, line, column, length, isWarning, what, remedy, text, List.of());
     }
 
-    static Problem at(SourceSpan place, boolean isWarning, String what, String remedy) {
+    static Problem at(SourceSpan place, boolean isWarning, String description, String remedy) {
         var source = place.source();
         return new Problem(
                 source.name(),
@@ -38,7 +38,7 @@ public record Problem(
                 place.column(),
                 place.length(),
                 isWarning,
-                what,
+                description,
                 remedy,
                 source.line(place.line()),
                 place.path());
@@ -89,7 +89,14 @@ public record Problem(
     /** Replaces control characters, so that an untrusted file cannot send escape sequences to the terminal. */
     public static String clean(String raw) {
         var clean = new StringBuilder(raw.length());
-        raw.chars().forEach(c -> clean.append(c == '\t' ? ' ' : Character.isISOControl(c) ? '\u00B7' : (char) c));
+        raw.chars().forEach(c -> clean.append(printable((char) c)));
         return clean.toString();
+    }
+
+    private static char printable(char c) {
+        if (c == '\t') {
+            return ' ';
+        }
+        return Character.isISOControl(c) ? '\u00B7' : c;
     }
 }

@@ -54,9 +54,9 @@ public final class PropertiesText {
 
     private static void add(Path file, int line, String text, List<Entry> entries, Problems problems)
             throws IOException {
-        var one = new Properties();
+        var parsed = new Properties();
         try {
-            one.load(new StringReader(text));
+            parsed.load(new StringReader(text));
         } catch (IllegalArgumentException e) {
             problems.add(Problem.error(
                     file.toString(),
@@ -64,6 +64,6 @@ public final class PropertiesText {
                     "\\u must be followed by four hexadecimal digits",
                     "use \\\\ for a backslash"));
         }
-        one.stringPropertyNames().forEach(key -> entries.add(new Entry(key, one.getProperty(key, ""), line)));
+        parsed.stringPropertyNames().forEach(key -> entries.add(new Entry(key, parsed.getProperty(key, ""), line)));
     }
 }

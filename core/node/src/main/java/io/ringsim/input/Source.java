@@ -83,7 +83,10 @@ public record Source(String name, String text, List<String> lines) {
             return decoded(name, bytes(file, maxBytes));
         } catch (IOException failure) {
             throw BadInputException.in(
-                    name, "cannot be read (" + failure.getClass().getSimpleName() + ")", "check its permissions");
+                    name,
+                    "cannot be read (" + failure.getClass().getSimpleName() + ")",
+                    "check its permissions",
+                    failure);
         }
     }
 
@@ -182,7 +185,7 @@ public record Source(String name, String text, List<String> lines) {
                     .decode(ByteBuffer.wrap(bytes, from, bytes.length - from))
                     .toString();
         } catch (CharacterCodingException notText) {
-            throw BadInputException.in(name, "is not valid " + charset, "specify a text file");
+            throw BadInputException.in(name, "is not valid " + charset, "specify a text file", notText);
         }
     }
 

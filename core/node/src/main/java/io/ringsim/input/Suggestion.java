@@ -45,11 +45,11 @@ public final class Suggestion {
     private Suggestion() {}
 
     /** Returns the known word that differs from the given one at most in case, hyphens, underscores and spaces. */
-    public static Optional<String> sameWord(String given, Collection<String> known) {
-        return known.contains(given)
-                ? Optional.of(given)
-                : known.stream()
-                        .filter(word -> letters(word).equals(letters(given)))
+    public static Optional<String> sameWord(String input, Collection<String> candidates) {
+        return candidates.contains(input)
+                ? Optional.of(input)
+                : candidates.stream()
+                        .filter(word -> letters(word).equals(letters(input)))
                         .findFirst();
     }
 
@@ -61,50 +61,51 @@ public final class Suggestion {
         return UNIT_SUFFIX.matcher(key).replaceFirst("");
     }
 
-    private static Stream<Synonyms> synonyms(String given) {
+    private static Stream<Synonyms> synonyms(String input) {
         return Table.ROWS.stream()
-                .filter(row -> sameWord(withoutUnit(given), row.words()).isPresent());
+                .filter(row -> sameWord(withoutUnit(input), row.words()).isPresent());
     }
 
     /** Returns the known word that was probably meant: another spelling, a synonym, or a likely typo. */
-    public static Optional<String> closest(String given, Collection<String> known) {
-        return sameWord(given, known)
-                .or(() -> sameWord(withoutUnit(given), known))
-                .or(() -> synonyms(given)
+    public static Optional<String> closest(String input, Collection<String> candidates) {
+        return sameWord(input, candidates)
+                .or(() -> sameWord(withoutUnit(input), candidates))
+                .or(() -> synonyms(input)
                         .map(Synonyms::name)
-                        .filter(name -> !name.isEmpty() && known.contains(name))
+                        .filter(name -> !name.isEmpty() && candidates.contains(name))
                         .findFirst())
-                .or(() -> advice(given).isPresent() ? Optional.empty() : nearest(withoutUnit(given), known));
+                .or(() -> advice(input).isPresent() ? Optional.empty() : nearest(withoutUnit(input), candidates));
     }
 
     /** Returns the advice for a word that belongs elsewhere, if the table has any. */
-    public static Optional<String> advice(String given) {
-        return synonyms(given)
+    public static Optional<String> advice(String input) {
+        return synonyms(input)
                 .map(Synonyms::advice)
                 .filter(text -> !text.isEmpty())
                 .findFirst();
     }
 
     /** Returns the known word with the smallest edit distance, if it is close enough to be a likely typo. */
-    private static Optional<String> nearest(String given, Collection<String> known) {
-        String lower = given.toLowerCase(Locale.ROOT);
-        return known.stream()
+    private static Optional<String> nearest(String input, Collection<String> candidates) {
+        String lower = input.toLowerCase(Locale.ROOT);
+        return candidates.stream()
                 .min(Comparator.comparingInt(word -> distance(lower, word.toLowerCase(Locale.ROOT))))
-                .filter(word -> distance(lower, word.toLowerCase(Locale.ROOT)) <= tolerance(given, word));
+                .filter(word -> distance(lower, word.toLowerCase(Locale.ROOT)) <= tolerance(input, word));
     }
 
     /** Returns {@code did you mean X?}, the advice for a word that belongs elsewhere, or a list of the valid values. */
-    public static String remedy(String given, Collection<String> known) {
-        return closest(given, known)
+    public static String remedy(String input, Collection<String> candidates) {
+        return closest(input, candidates)
                 .map(word -> "did you mean " + word + "?")
-                .or(() -> advice(given))
-                .orElseGet(() -> known.isEmpty() ? "none are defined" : "expected one of " + String.join(", ", known));
+                .or(() -> advice(input))
+                .orElseGet(() ->
+                        candidates.isEmpty() ? "none are defined" : "expected one of " + String.join(", ", candidates));
     }
 
     /** Allows one edit in three characters of the shorter word. More than three edits make another word, not a typo. */
-    private static int tolerance(String given, String word) {
-        int edits = Math.min(3, Math.min(given.length(), word.length()) / 3);
-        return Math.max(given.length(), word.length()) <= 2 ? 0 : Math.max(1, edits);
+    private static int tolerance(String input, String word) {
+        int edits = Math.min(3, Math.min(input.length(), word.length()) / 3);
+        return Math.max(input.length(), word.length()) <= 2 ? 0 : Math.max(1, edits);
     }
 
     /** Returns the edit distance, counting a transposition of adjacent characters as one edit. */

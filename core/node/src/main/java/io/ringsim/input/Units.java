@@ -184,14 +184,14 @@ public final class Units {
             return new MalformedTextException(
                     "the " + kind + " '" + text + "' has no unit", "use a value such as " + examples);
         }
-        var known = new ArrayList<>(
+        var knownUnits = new ArrayList<>(
                 switch (kind) {
                     case "size" -> SIZES.keySet();
                     case "duration" -> TIMES.keySet();
                     case "rate" -> RATES_IN_BITS.keySet();
                     default -> COUNTS.keySet();
                 });
-        String suggestion = Suggestion.closest(unit, known)
+        String suggestion = Suggestion.closest(unit, knownUnits)
                 .filter(word -> !word.isEmpty() && kind.equals("size"))
                 .map(word -> "did you mean " + word + "?")
                 .orElse("use a value such as " + examples);

@@ -171,8 +171,8 @@ public record ClusterMetadata(
             return "drops";
         }
         var before = earlier.entries().stream()
-                .filter(each -> each.name().equals(entry.name()))
-                .flatMap(each -> each.definition().stream())
+                .filter(existing -> existing.name().equals(entry.name()))
+                .flatMap(existing -> existing.definition().stream())
                 .findFirst();
         if (entry.definition().get() instanceof TableDefinition table
                 && before.orElse(null) instanceof TableDefinition old

@@ -106,7 +106,9 @@ public record RingTopology(
 
     /** Returns the node's placement; empty for an unknown node, and for a founder that never changed its place. */
     public Optional<NodePlacement> placementOf(NodeId node) {
-        return placements.stream().filter(each -> each.node().equals(node)).findFirst();
+        return placements.stream()
+                .filter(placement -> placement.node().equals(node))
+                .findFirst();
     }
 
     /**
@@ -115,40 +117,42 @@ public record RingTopology(
      */
     public Optional<Departure> departureOf(NodeId node, long epochOfNode) {
         return departures.stream()
-                .filter(each -> each.epoch() > epochOfNode && each.node().equals(node))
+                .filter(departure ->
+                        departure.epoch() > epochOfNode && departure.node().equals(node))
                 .findFirst();
     }
 
     /** Returns the node's announcement of its shutdown, if any. */
     public Optional<Ending> endingOf(NodeId node) {
-        return endings.stream().filter(each -> each.node().equals(node)).findFirst();
+        return endings.stream().filter(ending -> ending.node().equals(node)).findFirst();
     }
 
     /** Returns a copy in which a member is ending. A process that was ending already keeps its place in the order. */
     public RingTopology with(Ending ending) {
-        var all = new ArrayList<>(endings);
-        all.replaceAll(
-                each -> each.node().equals(ending.node()) && each.generation() == ending.generation() ? ending : each);
-        if (!all.contains(ending)) {
-            all.removeIf(each -> each.node().equals(ending.node()));
-            all.add(ending);
+        var newEndings = new ArrayList<>(endings);
+        newEndings.replaceAll(earlier ->
+                earlier.node().equals(ending.node()) && earlier.generation() == ending.generation() ? ending : earlier);
+        if (!newEndings.contains(ending)) {
+            newEndings.removeIf(earlier -> earlier.node().equals(ending.node()));
+            newEndings.add(ending);
         }
-        return new RingTopology(epoch, version, founders, placements, departures, all);
+        return new RingTopology(epoch, version, founders, placements, departures, newEndings);
     }
 
     /** Returns a copy in which the node is not ending. */
     public RingTopology withoutEnding(NodeId node) {
-        var rest = endings.stream().filter(each -> !each.node().equals(node)).toList();
+        var rest =
+                endings.stream().filter(ending -> !ending.node().equals(node)).toList();
         return new RingTopology(epoch, version, founders, placements, departures, rest);
     }
 
     /** Returns a copy in which a change begins, or takes a step that leaves the natural replicas as they are. */
     public RingTopology with(NodePlacement placement) {
-        var all = new ArrayList<>(placements);
-        all.removeIf(earlier -> earlier.node().equals(placement.node()));
-        all.add(placement);
+        var newPlacements = new ArrayList<>(placements);
+        newPlacements.removeIf(earlier -> earlier.node().equals(placement.node()));
+        newPlacements.add(placement);
         return new RingTopology(
-                epoch, relocates(placement) ? version + 1 : version, founders, all, departures, endings);
+                epoch, relocates(placement) ? version + 1 : version, founders, newPlacements, departures, endings);
     }
 
     /** Returns whether a member replaces its lost disk in another rack. Changes that were planned with the old rack are then stale. */
@@ -175,7 +179,7 @@ public record RingTopology(
         return placementOf(node)
                 .filter(NodePlacement::isAbortable)
                 .map(open -> open.status().isBootstrapping()
-                        ? without(each -> each.node().equals(node))
+                        ? without(placement -> placement.node().equals(node))
                         : with(normal(open, open.state().tokens())))
                 .orElse(this);
     }
@@ -188,12 +192,12 @@ public record RingTopology(
     /** Returns a copy without a node, and without the nodes that were still replacing it. */
     RingTopology withDeparture(Departure departure) {
         var node = departure.node();
-        var all = new ArrayList<>(departures);
-        all.removeIf(earlier -> earlier.node().equals(node));
-        all.add(departure);
-        return new RingTopology(epoch, version + 1, founders, placements, all, withoutEnding(node).endings)
-                .without(each ->
-                        each.node().equals(node) || each.state().replaces().contains(node));
+        var newDepartures = new ArrayList<>(departures);
+        newDepartures.removeIf(earlier -> earlier.node().equals(node));
+        newDepartures.add(departure);
+        return new RingTopology(epoch, version + 1, founders, placements, newDepartures, withoutEnding(node).endings)
+                .without(placement -> placement.node().equals(node)
+                        || placement.state().replaces().contains(node));
     }
 
     private RingTopology without(Predicate<NodePlacement> dropped) {
@@ -218,19 +222,20 @@ public record RingTopology(
     List<String> changesSince(RingTopology earlier) {
         var changes = new ArrayList<String>();
         placements.stream()
-                .filter(each -> !earlier.placements.contains(each))
-                .forEach(each -> changes.add(
-                        each.node() + " is " + each.status() + (each.isSwitching() ? ", reads switch" : "")));
+                .filter(placement -> !earlier.placements.contains(placement))
+                .forEach(placement -> changes.add(placement.node() + " is " + placement.status()
+                        + (placement.isSwitching() ? ", reads switch" : "")));
         departures.stream()
-                .filter(each -> !earlier.departures.contains(each))
-                .forEach(each -> changes.add(each.node() + " is " + each.reason()));
+                .filter(departure -> !earlier.departures.contains(departure))
+                .forEach(departure -> changes.add(departure.node() + " is " + departure.reason()));
         endings.stream()
-                .filter(each -> !earlier.endings.contains(each))
-                .forEach(each -> changes.add(each.node() + (each.hasHandedOver() ? " has handed over" : " is ending")));
+                .filter(ending -> !earlier.endings.contains(ending))
+                .forEach(ending ->
+                        changes.add(ending.node() + (ending.hasHandedOver() ? " has handed over" : " is ending")));
         earlier.placements.stream()
-                .filter(each -> placementOf(each.node()).isEmpty()
-                        && departureOf(each.node(), earlier.epoch).isEmpty())
-                .forEach(each -> changes.add("aborts the join of " + each.node()));
+                .filter(placement -> placementOf(placement.node()).isEmpty()
+                        && departureOf(placement.node(), earlier.epoch).isEmpty())
+                .forEach(placement -> changes.add("aborts the join of " + placement.node()));
         return changes;
     }
 
@@ -238,8 +243,8 @@ public record RingTopology(
     public String toString() {
         return "changing "
                 + placements.stream()
-                        .filter(each -> each.status() != Status.NORMAL)
-                        .map(each -> each.node() + " " + each.status())
+                        .filter(placement -> placement.status() != Status.NORMAL)
+                        .map(placement -> placement.node() + " " + placement.status())
                         .toList()
                 + ", removed " + departures.stream().map(Departure::node).toList();
     }

@@ -100,7 +100,8 @@ public record SavedMetadata(
     /** Returns whether the newest entry has a topology change that has started, and has not finished. */
     public boolean hasPendingChange() {
         return committed.isPresent()
-                && committed.get().topology().placements().stream().anyMatch(each -> each.status() != Status.NORMAL);
+                && committed.get().topology().placements().stream()
+                        .anyMatch(placement -> placement.status() != Status.NORMAL);
     }
 
     /** Returns whether the node votes on the next entry. */
@@ -147,8 +148,8 @@ public record SavedMetadata(
     public boolean hasStreamed(List<Token> tokens) {
         return committed.stream()
                 .flatMap(entry -> entry.topology().placements().stream())
-                .anyMatch(each -> each.isSwitching()
-                        && each.incarnation() == incarnation
-                        && each.state().tokens().equals(tokens));
+                .anyMatch(placement -> placement.isSwitching()
+                        && placement.incarnation() == incarnation
+                        && placement.state().tokens().equals(tokens));
     }
 }

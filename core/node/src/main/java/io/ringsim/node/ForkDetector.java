@@ -114,10 +114,11 @@ final class ForkDetector {
 
     /** An announcement that is too old to be checked proves nothing, because its node may have learned much since. */
     private void check(NodeId peer, Link announced) {
-        var own = newest().orElse(null);
-        if (own == null || announced.epoch() > own.epoch()) {
+        var localEntry = newest().orElse(null);
+        if (localEntry == null || announced.epoch() > localEntry.epoch()) {
             unchecked.put(peer, announced);
-        } else if (own.history().covers(announced.epoch()) && !own.history().contains(announced)) {
+        } else if (localEntry.history().covers(announced.epoch())
+                && !localEntry.history().contains(announced)) {
             unchecked.remove(peer);
             markForeign(peer, announced);
         } else {
@@ -132,12 +133,12 @@ final class ForkDetector {
 
     /** Returns whether the log may process a message. It may not if the message belongs to another history. */
     boolean admits(NodeId peer, MetadataMessage message) {
-        var own = newest().orElse(null);
-        if (own == null || hasSteppedBack) {
+        var localEntry = newest().orElse(null);
+        if (localEntry == null || hasSteppedBack) {
             return !hasSteppedBack;
         }
         if (message instanceof ToVoter request) {
-            if (request.epoch() > own.epoch() || own.history().contains(request.base())) {
+            if (request.epoch() > localEntry.epoch() || localEntry.history().contains(request.base())) {
                 return true;
             }
             markForeign(peer, request.base());
@@ -145,25 +146,27 @@ final class ForkDetector {
         }
         var remote = message.carriedEntry().orElse(null);
         // The entry of a promise is not chosen yet, so it may differ from the entry that was.
-        if (remote == null || message instanceof FromVoter || !remote.history().divergesFrom(own.history())) {
+        if (remote == null || message instanceof FromVoter || !remote.history().divergesFrom(localEntry.history())) {
             return true;
         }
         markForeign(peer, remote.history().newest());
-        if (message instanceof Diverged diverged && diverged.isConfirmed() && yields(own, remote)) {
-            stepBack(peer, own, remote);
+        if (message instanceof Diverged diverged && diverged.isConfirmed() && yields(localEntry, remote)) {
+            stepBack(peer, localEntry, remote);
         }
         return false;
     }
 
-    private boolean yields(ClusterMetadata own, ClusterMetadata confirmed) {
-        return lacksMajority || !own.hasMajority(voter -> !foreign.contains(voter)) || outranks(confirmed, own);
+    private boolean yields(ClusterMetadata localEntry, ClusterMetadata confirmed) {
+        return lacksMajority
+                || !localEntry.hasMajority(voter -> !foreign.contains(voter))
+                || outranks(confirmed, localEntry);
     }
 
     /** Orders two histories that both have a majority, which takes an unsafe recovery or different sets of voters. */
-    private static boolean outranks(ClusterMetadata one, ClusterMetadata other) {
-        long lead = votersKept(one, other) - votersKept(other, one);
+    private static boolean outranks(ClusterMetadata entry, ClusterMetadata other) {
+        long lead = votersKept(entry, other) - votersKept(other, entry);
         var later = Comparator.comparing(LogHistory::incarnation).thenComparing(LogHistory::newest);
-        return lead != 0 ? lead > 0 : later.compare(one.history(), other.history()) > 0;
+        return lead != 0 ? lead > 0 : later.compare(entry.history(), other.history()) > 0;
     }
 
     private static long votersKept(ClusterMetadata entry, ClusterMetadata competing) {
@@ -211,15 +214,15 @@ final class ForkDetector {
         });
     }
 
-    private void stepBack(NodeId peer, ClusterMetadata own, ClusterMetadata remote) {
+    private void stepBack(NodeId peer, ClusterMetadata localEntry, ClusterMetadata remote) {
         hasSteppedBack = true;
         liveness.accept(new Membership.PeersDown(List.copyOf(local.knowledge().up())));
         setup.owner()
-                .onDiverged(
-                        "its cluster metadata (entry " + own.history().newest() + ") has another history than that of "
-                                + peer + " (entry " + remote.history().newest()
-                                + "), after a restore or an unsafe recovery. It serves"
-                                + " nothing, and has deleted nothing. Move its directory aside, and replace the node. 'ringsim dump'"
-                                + " reads the rows in the old directory");
+                .onDiverged("its cluster metadata (entry "
+                        + localEntry.history().newest() + ") has another history than that of "
+                        + peer + " (entry " + remote.history().newest()
+                        + "), after a restore or an unsafe recovery. It serves"
+                        + " nothing, and has deleted nothing. Move its directory aside, and replace the node. 'ringsim dump'"
+                        + " reads the rows in the old directory");
     }
 }

@@ -97,11 +97,11 @@ final class LocalNodeState implements ExposedState {
     }
 
     void unwatch(ActorRef<?> ended) {
-        watchers.removeIf(each -> each.path().equals(ended.path()));
+        watchers.removeIf(watcher -> watcher.path().equals(ended.path()));
     }
 
     void notifyWatchers() {
-        watchers.forEach(each -> each.tell(state()));
+        watchers.forEach(watcher -> watcher.tell(state()));
         observers.forEach(Runnable::run);
     }
 

@@ -83,8 +83,8 @@ final class MembershipRecords {
                 || event instanceof Membership.DiscoveryCompleted
                 || (event instanceof Membership.EndpointsChanged changed
                         && changed.endpoints().stream()
-                                .anyMatch(each -> each.status() != Status.NORMAL
-                                        || each.node().equals(self)
+                                .anyMatch(endpoint -> endpoint.status() != Status.NORMAL
+                                        || endpoint.node().equals(self)
                                         || !departed.isEmpty()));
         if (matters) {
             review();
@@ -156,9 +156,10 @@ final class MembershipRecords {
     private boolean hasInterruptedChange(ClusterMetadata entry) {
         return entry.topology()
                 .placementOf(self)
-                .filter(own -> own.isAbortable() && own.state().generation() != local.startGeneration())
-                .filter(own -> own.incarnation() == state().incarnation()
-                        || own.status().isBootstrapping())
+                .filter(placement ->
+                        placement.isAbortable() && placement.state().generation() != local.startGeneration())
+                .filter(placement -> placement.incarnation() == state().incarnation()
+                        || placement.status().isBootstrapping())
                 .isPresent();
     }
 
@@ -180,14 +181,18 @@ final class MembershipRecords {
                 return entry.with(format);
             }
         }
-        if (!state().isVoter(self)) {
-            if (local.mode() != Mode.NORMAL
-                    || ending.filter(Ending::hasHandedOver).isPresent()) {
-                return entry;
-            }
-            var joined = withSelf(entry);
-            return joined.hasMajority(local.knowledge().alive(self)) ? joined : entry;
+        if (state().isVoter(self)) {
+            return withoutAbsentNodes(entry);
         }
+        if (local.mode() != Mode.NORMAL || ending.filter(Ending::hasHandedOver).isPresent()) {
+            return entry;
+        }
+        var joined = withSelf(entry);
+        return joined.hasMajority(local.knowledge().alive(self)) ? joined : entry;
+    }
+
+    /** Removes the voters that have departed, and aborts the joins of nodes that are down. */
+    private ClusterMetadata withoutAbsentNodes(ClusterMetadata entry) {
         var next = entry;
         for (var node : departed) {
             next = local.knowledge().view().knows(node) ? next : next.withoutVoter(node);

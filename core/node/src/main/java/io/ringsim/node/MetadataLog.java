@@ -115,7 +115,7 @@ final class MetadataLog {
         void onTopology(RingView before);
 
         /** Changes the node's mode, and announces it. */
-        void announce(Membership.Announce own);
+        void announce(Membership.Announce announcement);
 
         /** Reports to the running operation that a node serves its old copy of some ranges. */
         void onOldCopyServed(MissingData stale);
@@ -278,19 +278,11 @@ final class MetadataLog {
         } else if (message instanceof FromVoter answer) {
             proposer.onAnswer(peer, answer);
         } else if (message instanceof Commit commit) {
-            learn(commit.entry());
-            if (commit.acknowledge()) {
-                unacknowledged.merge(peer, commit.entry().epoch(), Math::max);
-                acknowledge();
-            }
+            onCommit(peer, commit);
         } else if (message instanceof MetadataMessage.Await await) {
             onAwait(peer, await);
         } else if (message instanceof MetadataMessage.Reached reached) {
-            if (reached.epoch() > state().epoch()) {
-                fetchFrom(peer);
-            }
-            barrier.onReached(peer, reached);
-            topology.onReached(peer);
+            onReached(peer, reached);
         } else if (message instanceof MetadataMessage.Filled filled) {
             regained.onFilled(filled);
             save();
@@ -309,6 +301,22 @@ final class MetadataLog {
         } else if (message instanceof Fetch fetch) {
             sendIfLater(peer, fetch.epoch());
         }
+    }
+
+    private void onCommit(NodeId peer, Commit commit) {
+        learn(commit.entry());
+        if (commit.acknowledge()) {
+            unacknowledged.merge(peer, commit.entry().epoch(), Math::max);
+            acknowledge();
+        }
+    }
+
+    private void onReached(NodeId peer, MetadataMessage.Reached reached) {
+        if (reached.epoch() > state().epoch()) {
+            fetchFrom(peer);
+        }
+        barrier.onReached(peer, reached);
+        topology.onReached(peer);
     }
 
     private void onAwait(NodeId peer, MetadataMessage.Await await) {
@@ -383,9 +391,9 @@ final class MetadataLog {
         if (entry.epoch() <= before.epoch()) {
             return;
         }
-        var own = before.committed().orElse(entry);
+        var localEntry = before.committed().orElse(entry);
         if (!Assertion.FOREIGN_ENTRIES_ARE_IGNORED.check(
-                entry.history().contains(own.history().newest()), "%s does not extend %s", entry, own)) {
+                entry.history().contains(localEntry.history().newest()), "%s does not extend %s", entry, localEntry)) {
             return;
         }
         if (entry.format().agreed() > RingFormat.supported()) {
@@ -590,10 +598,10 @@ final class MetadataLog {
     }
 
     private void noteEpochs(List<Endpoint> endpoints) {
-        long own = state().epoch();
+        long localEpoch = state().epoch();
         for (var endpoint : endpoints) {
             long epoch = endpoint.metadataEpoch();
-            if (epoch > own && !endpoint.node().equals(self)) {
+            if (epoch > localEpoch && !endpoint.node().equals(self)) {
                 ahead.put(endpoint.node(), epoch);
             }
         }

@@ -305,7 +305,7 @@ final class MetadataProposer {
     private void ask(ClusterMetadata base, ToVoter request) {
         request.carriedEntry()
                 .filter(entry -> entry.history().includes(changeId))
-                .ifPresent(own -> lastProposed = own);
+                .ifPresent(entry -> lastProposed = entry);
         phase = new Phase(base, request, new TreeMap<>());
         resend(phase);
     }
@@ -335,7 +335,7 @@ final class MetadataProposer {
             return;
         }
         open.answers().put(voter, answer);
-        if (!open.base().hasMajority(each -> open.answers().containsKey(each))) {
+        if (!open.base().hasMajority(node -> open.answers().containsKey(node))) {
             return;
         }
         var task = tasks.element();

@@ -616,9 +616,9 @@ public final class Node extends AbstractBehavior<Node.Command> {
         }
 
         @Override
-        public void announce(Membership.Announce own) {
-            membership.tell(own);
-            become(Mode.of(own.status()));
+        public void announce(Membership.Announce announcement) {
+            membership.tell(announcement);
+            become(Mode.of(announcement.status()));
         }
 
         @Override

@@ -115,12 +115,12 @@ record RangeSources(
     }
 
     /** Returns whether the node is a replica of the token in a view, or after one of its pending changes. */
-    boolean isReplica(RingView known, ReplicationStrategy strategy, Token token) {
-        return ringsOf(known).anyMatch(ring -> strategy.replicas(ring, token).contains(self));
+    boolean isReplica(RingView ringView, ReplicationStrategy strategy, Token token) {
+        return ringsOf(ringView).anyMatch(ring -> strategy.replicas(ring, token).contains(self));
     }
 
-    private static Stream<TokenRing> ringsOf(RingView known) {
-        return Stream.concat(Stream.of(known.ring()), known.futureRings().values().stream())
+    private static Stream<TokenRing> ringsOf(RingView ringView) {
+        return Stream.concat(Stream.of(ringView.ring()), ringView.futureRings().values().stream())
                 .filter(ring -> ring.size() > 0);
     }
 

@@ -106,10 +106,12 @@ final class StartupSteps {
     void operationStarted(Request request, NodeRecord record) {
         var resumed = record.stage() == NodeRecord.Stage.IN_PROGRESS ? "; an earlier attempt was interrupted" : "";
         if (request.kind().has(Effect.JOINS)) {
-            decision = request.kind().has(Effect.SKIPS_STREAMING)
-                    ? "no bootstrap: " + joinRule()
-                    : "bootstrap: " + (request.dead().isPresent() ? "the node replaces a dead member" : bootstrapRule())
-                            + resumed;
+            if (request.kind().has(Effect.SKIPS_STREAMING)) {
+                decision = "no bootstrap: " + joinRule();
+            } else {
+                var rule = request.dead().isPresent() ? "the node replaces a dead member" : bootstrapRule();
+                decision = "bootstrap: " + rule + resumed;
+            }
         }
         if (hasDiscoveredRing) {
             reportDecision();

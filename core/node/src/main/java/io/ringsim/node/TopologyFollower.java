@@ -113,7 +113,7 @@ final class TopologyFollower implements TopologySource {
                 .forEach(departure -> onDeparture(departure, before.view()));
         var earlier = before.placementOf(self);
         // A placement with another incarnation belongs to a former node of this name.
-        var own = topology.placementOf(self)
+        var localEndpoint = topology.placementOf(self)
                 .filter(placement ->
                         placement.incarnation() == local.record().metadata().incarnation())
                 .map(NodePlacement::state)
@@ -121,7 +121,7 @@ final class TopologyFollower implements TopologySource {
                         && !earlier.map(NodePlacement::state).equals(Optional.of(state)));
 
         setup.owner().onTopology(before.view());
-        own.ifPresent(this::announce);
+        localEndpoint.ifPresent(this::announce);
         if (topology.placementOf(self).isEmpty()
                 && earlier.filter(this::isOwnJoin).isPresent()) {
             setup.owner().cancelOperation(LoggedChange.abortedMessage(self));
@@ -192,9 +192,9 @@ final class TopologyFollower implements TopologySource {
     private void checkArrival(RingTopology topology) {
         var record = local.record();
         topology.placementOf(self)
-                .filter(own -> own.status() == Status.NORMAL
-                        && own.incarnation() == record.metadata().incarnation())
-                .map(own -> own.state().tokens())
+                .filter(placement -> placement.status() == Status.NORMAL
+                        && placement.incarnation() == record.metadata().incarnation())
+                .map(placement -> placement.state().tokens())
                 .filter(tokens -> !record.isMember() || !tokens.equals(record.tokens()))
                 .ifPresent(tokens -> local.save(
                         record.with(Stage.COMPLETED).withTokens(tokens).withDone(List.of())));
@@ -210,12 +210,12 @@ final class TopologyFollower implements TopologySource {
         var departure = entry.topology().departureOf(self, record.metadata().epoch());
         boolean isRemoved = entry.topology()
                 .placementOf(self)
-                .filter(own -> own.status() == Status.REMOVING
+                .filter(placement -> placement.status() == Status.REMOVING
                         || (record.isMember()
-                                && own.incarnation() != record.metadata().incarnation()))
+                                && placement.incarnation() != record.metadata().incarnation()))
                 .isPresent();
         if (departure
-                .filter(own -> own.reason() == Departure.Reason.DECOMMISSIONED)
+                .filter(recorded -> recorded.reason() == Departure.Reason.DECOMMISSIONED)
                 .isPresent()) {
             setup.owner().onDecommissioned();
         } else if (departure.isPresent() || isRemoved) {
@@ -224,15 +224,17 @@ final class TopologyFollower implements TopologySource {
     }
 
     /** Announces a change of this process, or its end. A node that is starting or draining announces its own status. */
-    private void announce(Endpoint own) {
-        boolean isCurrent = own.status() == Status.NORMAL || own.generation() == local.startGeneration();
+    private void announce(Endpoint endpoint) {
+        boolean isCurrent = endpoint.status() == Status.NORMAL || endpoint.generation() == local.startGeneration();
         if (isCurrent && local.knowledge().ringDiscovered() && local.mode() != Mode.DRAINING) {
-            setup.owner().announce(new Membership.Announce(own.status(), own.tokens(), own.movingTo(), own.replaces()));
+            setup.owner()
+                    .announce(new Membership.Announce(
+                            endpoint.status(), endpoint.tokens(), endpoint.movingTo(), endpoint.replaces()));
         }
     }
 
-    private boolean isOwnJoin(NodePlacement own) {
-        return own.status().isBootstrapping() && own.state().generation() == local.startGeneration();
+    private boolean isOwnJoin(NodePlacement placement) {
+        return placement.status().isBootstrapping() && placement.state().generation() == local.startGeneration();
     }
 
     @Override

@@ -106,18 +106,18 @@ public record Alter(NodeId node, Optional<String> keyspace, int replicas, Option
             return Refusal.invalid("the replication factor must not be negative, but is " + replicas);
         }
         var changed = new ArrayList<Keyspace>();
-        for (var each : chosen(keyspaces, choice.rules())) {
-            var next = replication(each, choice.rules());
+        for (var target : chosen(keyspaces, choice.rules())) {
+            var next = replication(target, choice.rules());
             if (next.isEmpty()) {
-                return Refusal.invalid("cannot set this replication factor for keyspace " + each.name()
-                        + ": its replication is " + each.replication().name() + " "
-                        + each.replication().options());
+                return Refusal.invalid("cannot set this replication factor for keyspace " + target.name()
+                        + ": its replication is " + target.replication().name() + " "
+                        + target.replication().options());
             }
             if (next.get().replicationFactor() == 0) {
-                return Refusal.invalid("keyspace " + each.name()
+                return Refusal.invalid("keyspace " + target.name()
                         + " would have no replicas; use 0 only for one of several datacenters");
             }
-            changed.add(new Keyspace(each.name(), next.get()));
+            changed.add(new Keyspace(target.name(), next.get()));
         }
         return RangeMovement.replicate(view, node, chosen(keyspaces, choice.rules()), changed, choice);
     }
@@ -129,18 +129,18 @@ public record Alter(NodeId node, Optional<String> keyspace, int replicas, Option
      */
     @API(status = API.Status.INTERNAL)
     public List<Keyspace> applyTo(List<Keyspace> keyspaces, TopologyRules rules) {
-        var all = new LinkedHashMap<String, Keyspace>();
-        keyspaces.forEach(each -> all.put(each.name(), each));
-        for (var each : chosen(keyspaces, rules)) {
-            replication(each, rules).ifPresent(next -> all.put(each.name(), new Keyspace(each.name(), next)));
+        var byName = new LinkedHashMap<String, Keyspace>();
+        keyspaces.forEach(existing -> byName.put(existing.name(), existing));
+        for (var target : chosen(keyspaces, rules)) {
+            replication(target, rules).ifPresent(next -> byName.put(target.name(), new Keyspace(target.name(), next)));
         }
-        return List.copyOf(all.values());
+        return List.copyOf(byName.values());
     }
 
     private List<Keyspace> chosen(List<Keyspace> keyspaces, TopologyRules rules) {
         return keyspace.map(
                         name -> Stream.concat(keyspaces.stream(), rules.unalteredSystemKeyspaces(keyspaces).stream())
-                                .filter(each -> each.name().equals(name))
+                                .filter(candidate -> candidate.name().equals(name))
                                 .toList())
                 .orElse(keyspaces);
     }
@@ -176,12 +176,12 @@ public record Alter(NodeId node, Optional<String> keyspace, int replicas, Option
         var defined =
                 schema.keyspaces().stream().map(KeyspaceDefinition::keyspace).toList();
         var next = schema;
-        for (var each : chosen(applyTo(defined, rules), rules)) {
+        for (var altered : chosen(applyTo(defined, rules), rules)) {
             next = next.with(schema.keyspaces().stream()
-                    .filter(candidate -> candidate.keyspace().name().equals(each.name()))
+                    .filter(candidate -> candidate.keyspace().name().equals(altered.name()))
                     .findFirst()
-                    .map(definition -> definition.with(each.replication()))
-                    .orElseGet(() -> KeyspaceDefinition.of(each)));
+                    .map(definition -> definition.with(altered.replication()))
+                    .orElseGet(() -> KeyspaceDefinition.of(altered)));
         }
         return next;
     }

@@ -80,11 +80,11 @@ record ChangePlanner(OperationSettings settings, Request request) {
     List<Transfer> remaining(List<Transfer> transfers, List<Transfer> done) {
         boolean isAnySource = !isStrict() && request.dead().isEmpty();
         Function<Transfer, List<Object>> route =
-                each -> List.of(each.keyspace(), each.to(), isAnySource ? each.to() : each.from());
+                transfer -> List.of(transfer.keyspace(), transfer.to(), isAnySource ? transfer.to() : transfer.from());
         var streamed = done.stream()
                 .collect(Collectors.groupingBy(route, Collectors.mapping(Transfer::range, Collectors.toList())));
         return transfers.stream()
-                .flatMap(each -> each.without(streamed.getOrDefault(route.apply(each), List.of())).stream())
+                .flatMap(transfer -> transfer.without(streamed.getOrDefault(route.apply(transfer), List.of())).stream())
                 .toList();
     }
 
@@ -120,8 +120,8 @@ record ChangePlanner(OperationSettings settings, Request request) {
                     .map(ReplicaChange::range)
                     .toList();
             done.stream()
-                    .filter(each -> each.keyspace().equals(keyspace.name()))
-                    .forEach(each -> valid.addAll(each.without(altered)));
+                    .filter(transfer -> transfer.keyspace().equals(keyspace.name()))
+                    .forEach(transfer -> valid.addAll(transfer.without(altered)));
         }
         return valid;
     }

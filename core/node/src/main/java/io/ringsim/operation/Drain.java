@@ -57,7 +57,7 @@ public record Drain(NodeId node) implements Request {
             return steps.sleep(
                     ANNOUNCE_DELAY,
                     knowledge,
-                    known -> steps.runMaintenance(
+                    later -> steps.runMaintenance(
                             replyTo -> new Maintenance.Flush(replyTo, true), written -> drained(steps)));
         });
     }

@@ -64,9 +64,9 @@ public record FormValues(Partitioner partitioner, List<String> datacenters, List
         return range.left() + ".." + range.right();
     }
 
-    private static String requireOneOf(String otherwise, String text, List<String> known) {
-        if (!known.contains(text)) {
-            throw new MalformedTextException("'" + text + "' is " + otherwise, Suggestion.remedy(text, known));
+    private static String requireOneOf(String otherwise, String text, List<String> choices) {
+        if (!choices.contains(text)) {
+            throw new MalformedTextException("'" + text + "' is " + otherwise, Suggestion.remedy(text, choices));
         }
         return text;
     }

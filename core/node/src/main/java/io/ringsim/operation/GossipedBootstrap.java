@@ -42,8 +42,8 @@ record GossipedBootstrap(GossipedOperations gossip, OperationContext operation, 
                 knowledge,
                 free -> steps.awaitRing(
                         free,
-                        known -> steps.checkForCollision(
-                                known, request.tokens().isEmpty() ? this::chooseTokens : this::announce)));
+                        discovered -> steps.checkForCollision(
+                                discovered, request.tokens().isEmpty() ? this::chooseTokens : this::announce)));
     }
 
     private Behavior<Command> chooseTokens(RingKnowledge knowledge) {
@@ -51,7 +51,7 @@ record GossipedBootstrap(GossipedOperations gossip, OperationContext operation, 
             return new TokenByLoad(
                             operation,
                             steps,
-                            (known, token) -> with(List.of(token)).announce(known))
+                            (later, token) -> with(List.of(token)).announce(later))
                     .awaitLoads(knowledge);
         }
         // Cassandra looks for concurrent changes only once, so it misses those that begin while it allocates.

@@ -40,12 +40,12 @@ record GossipedOperations(OperationContext operation, Steps steps) implements To
     @Override
     public Behavior<Command> join(Join request, RingKnowledge knowledge) {
         BiFunction<RingKnowledge, List<Token>, Behavior<Command>> announce =
-                (known, tokens) -> steps.joined(tokens, new Completed(List.of()), Join.DONE);
+                (later, tokens) -> steps.joined(tokens, new Completed(List.of()), Join.DONE);
         Next chooseTokens =
                 free -> request.tokens().isEmpty() && request.allocation().isPresent()
                         ? allocate(request.allocation().get(), request.location(), free, announce)
                         : announce.apply(free, request.tokens());
-        return steps.discoverRing(knowledge, known -> steps.checkForCollision(known, chooseTokens));
+        return steps.discoverRing(knowledge, discovered -> steps.checkForCollision(discovered, chooseTokens));
     }
 
     /** Waits for gossip to settle, and allocates this node's tokens from its own view ({@code BootStrapper#allocateTokens}). */

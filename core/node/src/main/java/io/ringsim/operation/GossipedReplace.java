@@ -26,9 +26,10 @@ import java.util.function.Predicate;
 record GossipedReplace(GossipedOperations gossip, OperationContext operation, Steps steps, ReplaceSteps replace) {
     /** Starts at the first step, or at the streaming step if the node is already JOINING. */
     Behavior<Command> begin(RingKnowledge knowledge) {
-        return operation.isJoining()
-                ? gossip.resumeJoin(() -> resume(knowledge))
-                : replace.verify(knowledge, replace.isSameName() ? this::sleepBeforeStreaming : this::announce);
+        if (operation.isJoining()) {
+            return gossip.resumeJoin(() -> resume(knowledge));
+        }
+        return replace.verify(knowledge, replace.isSameName() ? this::sleepBeforeStreaming : this::announce);
     }
 
     private Behavior<Command> resume(RingKnowledge knowledge) {

@@ -72,17 +72,17 @@ public record LoadSnapshot(NodeId node, SnapshotScope scope, Optional<Path> dire
     /**
      * Returns the ranges of each replica that are not restored after several nodes have each loaded their own snapshot.
      *
-     * @param found the snapshots of the nodes, of any name
+     * @param snapshots the snapshots of the nodes, of any name
      * @param skipped the nodes without the snapshot. Their ranges count as restored if the snapshot is an automatic one,
      *     because a node takes none of a table without rows
      * @param live the keyspaces of the ring after the loads
      */
     @API(status = API.Status.INTERNAL)
     public List<MissingData> missing(
-            List<Snapshots.Stored> found, List<NodeId> skipped, List<Keyspace> live, TokenRing ring) {
-        var set = SnapshotSet.of(found, scope);
+            List<Snapshots.Stored> snapshots, List<NodeId> skipped, List<Keyspace> live, TokenRing ring) {
+        var set = SnapshotSet.of(snapshots, scope);
         var keyspaces = live.stream()
-                .filter(each -> set.schema().keyspace(each.name()).isPresent())
+                .filter(keyspace -> set.schema().keyspace(keyspace.name()).isPresent())
                 .toList();
         var loaded = new ArrayList<>(set.specs());
         if (scope.name().startsWith(Snapshots.AUTOMATIC_PREFIX)) {

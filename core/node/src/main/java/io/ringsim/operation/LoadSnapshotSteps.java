@@ -121,13 +121,14 @@ final class LoadSnapshotSteps {
             return steps.invalid(String.join(". ", found.problems()));
         } else if (set.snapshots().isEmpty()) {
             var place = request.directory().map(Path::toString).orElse("the node");
-            var names = found.snapshots().stream().map(each -> each.spec().name());
+            var names =
+                    found.snapshots().stream().map(snapshot -> snapshot.spec().name());
             return steps.invalid(place + " has no snapshot " + scope.name() + "; it has "
                     + names.distinct().toList());
         } else if (set.schema().tables().isEmpty()) {
             return steps.invalid("the snapshot " + scope.name() + " has no table " + scope.tables());
         } else if (!set.snapshots().stream()
-                .allMatch(each -> each.spec().partitioner().equals(partitioner.name()))) {
+                .allMatch(snapshot -> snapshot.spec().partitioner().equals(partitioner.name()))) {
             return steps.invalid("the snapshot is not from a ring with " + partitioner.name()
                     + "; load it into a ring with its own partitioner");
         }
@@ -140,8 +141,9 @@ final class LoadSnapshotSteps {
     private Behavior<Command> addSchema(SnapshotSet set, Schema live, RingKnowledge knowledge) {
         var wanted = set.addedTo(live);
         var keyspaces = set.schema().keyspaces().stream()
-                .map(each ->
-                        wanted.keyspace(each.keyspace().name()).orElseThrow().keyspace())
+                .map(definition -> wanted.keyspace(definition.keyspace().name())
+                        .orElseThrow()
+                        .keyspace())
                 .toList();
         var deliveries = deliveries(set, keyspaces);
         var refusal = set.conflictWith(live).or(() -> unavailable(keyspaces, deliveries, knowledge));
@@ -177,8 +179,9 @@ final class LoadSnapshotSteps {
             var owned = KeyspaceRanges.owned(keyspaces, ring, replica);
             for (var snapshot : set.snapshots()) {
                 var ranges = owned.stream()
-                        .map(own -> new KeyspaceRanges(
-                                own.keyspace(), snapshot.spec().covered(own.keyspace(), own.ranges())))
+                        .map(ownedRanges -> new KeyspaceRanges(
+                                ownedRanges.keyspace(),
+                                snapshot.spec().covered(ownedRanges.keyspace(), ownedRanges.ranges())))
                         .filter(common -> !common.ranges().isEmpty())
                         .toList();
                 if (!ranges.isEmpty()) {
@@ -222,8 +225,8 @@ final class LoadSnapshotSteps {
                     rest);
         }
         var transfers = next.ranges().stream()
-                .flatMap(each ->
-                        each.ranges().stream().map(range -> new Transfer(each.keyspace(), range, self, next.replica())))
+                .flatMap(keyspaceRanges -> keyspaceRanges.ranges().stream()
+                        .map(range -> new Transfer(keyspaceRanges.keyspace(), range, self, next.replica())))
                 .toList();
         var events = steps.context().messageAdapter(RangeStreamer.Event.class, Operation.Streamed::new);
         operation

@@ -22,24 +22,25 @@ record LoggedBootstrap(LoggedOperations log, OperationContext operation, Steps s
                     knowledge.placementOf(request.node()).orElseThrow().state().tokens();
             return log.change(request.with(tokens)).resume(knowledge, streams(tokens));
         }
-        Next confirm = known -> log.confirmNoCollision(known, current -> start(current, known.view()));
+        Next confirm = later -> log.confirmNoCollision(later, current -> start(current, later.view()));
         return steps.discoverRing(
-                knowledge, known -> steps.checkForCollision(known, free -> steps.awaitRing(free, confirm)));
+                knowledge, discovered -> steps.checkForCollision(discovered, free -> steps.awaitRing(free, confirm)));
     }
 
     /**
      * Chooses the tokens, validates them, and starts the change.
      *
-     * @param found the ring when the operation began; changes that have started since do not reject the bootstrap
+     * @param initialView the ring when the operation began; changes that have started since do not reject the bootstrap
      */
-    private Behavior<Command> start(RingKnowledge knowledge, RingView found) {
+    private Behavior<Command> start(RingKnowledge knowledge, RingView initialView) {
         var tokens = chooseTokens(knowledge.view());
         if (tokens.isEmpty()) {
             return steps.invalid(Bootstrap.TOKENS_REQUIRED);
         }
         var chosen = request.with(tokens);
-        boolean mustWait =
-                operation.settings().consistentRangeMovement() && isChanging(found) && isChanging(knowledge.view());
+        boolean mustWait = operation.settings().consistentRangeMovement()
+                && isChanging(initialView)
+                && isChanging(knowledge.view());
         var sources = steps.sources(mustWait, node -> true);
         var change = log.change(chosen);
         for (var plan : List.of(
@@ -53,7 +54,7 @@ record LoggedBootstrap(LoggedOperations log, OperationContext operation, Steps s
         }
         steps.persistJoining(tokens);
         var boot = new Announce(Status.BOOT, tokens, List.of());
-        Next revalidate = later -> steps.checkForCollision(later, free -> start(free, found));
+        Next revalidate = later -> steps.checkForCollision(later, free -> start(free, initialView));
         return change.run(knowledge, request.location(), boot, streams(tokens), revalidate);
     }
 

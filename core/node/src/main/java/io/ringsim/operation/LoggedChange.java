@@ -143,14 +143,14 @@ public final class LoggedChange {
     /** Returns the node's placement if this process has started the change. Any node may continue a removal. */
     private Optional<NodePlacement> own(Optional<NodePlacement> placement) {
         return placement
-                .filter(own -> request.isRunByAnotherNode()
-                        ? own.status() == Status.REMOVING
-                        : own.status() != Status.NORMAL
-                                && own.state().generation()
+                .filter(recorded -> request.isRunByAnotherNode()
+                        ? recorded.status() == Status.REMOVING
+                        : recorded.status() != Status.NORMAL
+                                && recorded.state().generation()
                                         == operation.record().generation())
-                .filter(own -> request.dead().filter(dead -> !dead.equals(node)).stream()
+                .filter(recorded -> request.dead().filter(dead -> !dead.equals(node)).stream()
                         .toList()
-                        .equals(own.state().replaces()));
+                        .equals(recorded.state().replaces()));
     }
 
     boolean isStarted(RingKnowledge knowledge) {
@@ -214,7 +214,7 @@ public final class LoggedChange {
         var replicas = planner.liveReplicas(knowledge.view().ring(), knowledge).nodes();
         request.dead().ifPresent(dead -> replicas.remove(dead));
         return steps.await(
-                known -> replicas.stream().allMatch(known.alive(operation.node())),
+                latest -> replicas.stream().allMatch(latest.alive(operation.node())),
                 MARK_UP_TIMEOUT,
                 knowledge,
                 next,
@@ -389,26 +389,27 @@ public final class LoggedChange {
     }
 
     private ClusterMetadata withSwitch(ClusterMetadata entry) {
-        var own = entry.topology().placementOf(node).orElseThrow();
-        return own.isSwitching()
+        var placement = entry.topology().placementOf(node).orElseThrow();
+        return placement.isSwitching()
                 ? entry
-                : entry.with(entry.topology().with(new NodePlacement(own.state(), own.incarnation(), true)));
+                : entry.with(
+                        entry.topology().with(new NodePlacement(placement.state(), placement.incarnation(), true)));
     }
 
     /** A new member takes a vacant seat in the same entry, so that the voters survive a loss as soon as the data does. */
     private ClusterMetadata withNewRing(ClusterMetadata entry, Voter self) {
-        var own = entry.topology().placementOf(node).orElseThrow();
-        return switch (own.status()) {
+        var placement = entry.topology().placementOf(node).orElseThrow();
+        return switch (placement.status()) {
             case LEAVING ->
                 entry.voterNames().equals(List.of(node))
                         ? entry
                         : entry.withDeparture(node, Departure.Reason.DECOMMISSIONED);
             case REMOVING -> entry.withDeparture(node, Departure.Reason.REMOVED);
             case BOOT_REPLACE ->
-                entry.with(entry.topology().withArrival(own))
-                        .withDeparture(own.state().replaces().get(0), Departure.Reason.REPLACED)
+                entry.with(entry.topology().withArrival(placement))
+                        .withDeparture(placement.state().replaces().get(0), Departure.Reason.REPLACED)
                         .withCandidate(self, List.of());
-            default -> entry.with(entry.topology().withArrival(own)).withCandidate(self, List.of());
+            default -> entry.with(entry.topology().withArrival(placement)).withCandidate(self, List.of());
         };
     }
 
@@ -419,8 +420,8 @@ public final class LoggedChange {
                 ? !knowledge.view().knows(node)
                 : knowledge
                         .placementOf(node)
-                        .filter(own -> own.status() == Status.NORMAL
-                                && own.state().generation()
+                        .filter(placement -> placement.status() == Status.NORMAL
+                                && placement.state().generation()
                                         == operation.record().generation())
                         .isPresent();
     }
@@ -457,15 +458,19 @@ public final class LoggedChange {
                         return steps.refused(Operation.Cause.METADATA_REJECTED, failure.reason());
                     }
                     if (attempt >= (isUndecided ? UNDECIDED_ATTEMPTS_MAX : ATTEMPTS_MAX)) {
-                        return fail(
-                                "the change of " + node + (isUndecided ? " may still take effect" : " is not complete")
-                                        + (request instanceof Move ? "; restart the node" : "; run it again")
-                                        + ". Cause: " + failure.reason());
+                        return fail(giveUpMessage(isUndecided, failure.reason()));
                     }
                     Probe.CHANGE_RETRIED.reach();
                     steps.report("Waiting for a majority to record the change of " + node);
-                    return steps.sleep(RETRY_DELAY, later, known -> propose(proposal, known, attempt + 1, isUndecided));
+                    return steps.sleep(
+                            RETRY_DELAY, later, latest -> propose(proposal, latest, attempt + 1, isUndecided));
                 });
+    }
+
+    private String giveUpMessage(boolean isUndecided, String reason) {
+        var status = isUndecided ? "may still take effect" : "is not complete";
+        var remedy = request instanceof Move ? "restart the node" : "run it again";
+        return "the change of " + node + " " + status + "; " + remedy + ". Cause: " + reason;
     }
 
     /** Waits until enough replicas have confirmed the newest topology. */

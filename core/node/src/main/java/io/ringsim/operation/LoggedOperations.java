@@ -30,9 +30,9 @@ record LoggedOperations(OperationContext operation, Steps steps) implements Topo
     public Behavior<Command> join(Join request, RingKnowledge knowledge) {
         return steps.discoverRing(
                 knowledge,
-                known -> known.view().ring().nodes().isEmpty()
-                        ? recordJoin(request, known)
-                        : confirmNoCollision(known, free -> recordJoin(request, free)));
+                discovered -> discovered.view().ring().nodes().isEmpty()
+                        ? recordJoin(request, discovered)
+                        : confirmNoCollision(discovered, free -> recordJoin(request, free)));
     }
 
     private Behavior<Command> recordJoin(Join request, RingKnowledge knowledge) {
@@ -65,11 +65,12 @@ record LoggedOperations(OperationContext operation, Steps steps) implements Topo
     private Behavior<Command> startReplace(ReplaceSteps replace, RingKnowledge knowledge) {
         var request = replace.request();
         return replace.takeTokens(knowledge, tokens -> {
-            var own = replace.isSameName()
+            var announcement = replace.isSameName()
                     ? new Announce(Status.HIBERNATE, tokens, List.of())
                     : Announce.replacing(replace.dead(), tokens);
             Next revalidate = later -> startReplace(replace, later);
-            return change(request).run(knowledge, request.location(), own, streams(replace, knowledge), revalidate);
+            return change(request)
+                    .run(knowledge, request.location(), announcement, streams(replace, knowledge), revalidate);
         });
     }
 

@@ -66,14 +66,14 @@ public record OperationContext(
      * Returns the transfers that still have to run. Cassandra looks up a range and its receiver, whatever the source
      * was ({@code system.available_ranges}, {@code system.transferred_ranges}).
      */
-    List<Transfer> missing(List<Transfer> all) {
+    List<Transfer> missing(List<Transfer> planned) {
         var done = new HashSet<List<?>>();
         for (var transfer : record.done()) {
             if (transfer.to().equals(node) ? isResumable() : settings.resumable()) {
                 done.add(identity(transfer));
             }
         }
-        return all.stream()
+        return planned.stream()
                 .filter(transfer -> !done.contains(identity(transfer)))
                 .toList();
     }

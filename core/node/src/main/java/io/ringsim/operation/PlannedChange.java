@@ -12,7 +12,7 @@ record PlannedChange(Request request, RangeMovement movement, RingKnowledge plan
      */
     List<MissingData> withUnplanned(List<MissingData> missing, RingKnowledge knowledge) {
         var ring = knowledge.view().ring();
-        var all = new ArrayList<>(missing);
+        var allMissing = new ArrayList<>(missing);
         boolean hasChanged = !ring.equals(plannedFrom.view().ring());
         // Cassandra's removal streams nothing to a leaving node, whose decommission may yet be aborted.
         var skipped = plannedFrom.view().leaving().stream()
@@ -22,8 +22,8 @@ record PlannedChange(Request request, RangeMovement movement, RingKnowledge plan
         if ((hasChanged || !skipped.isEmpty()) && request.dead().stream().allMatch(ring::isMember)) {
             movement.unplanned(plannedFrom.view().ring(), ring, request::after, plannedFrom.keyspaces()).stream()
                     .filter(data -> hasChanged || skipped.contains(data.replica()))
-                    .forEach(all::add);
+                    .forEach(allMissing::add);
         }
-        return all;
+        return allMissing;
     }
 }

@@ -32,15 +32,15 @@ record RemovalProgress(
     RemovalProgress confirmed(NodeId replica, List<MissingData> reportedMissing) {
         var rest = new TreeMap<>(unconfirmed);
         rest.remove(replica);
-        var all = new ArrayList<>(missing);
-        all.addAll(reportedMissing);
-        return new RemovalProgress(change, rest, all);
+        var allMissing = new ArrayList<>(missing);
+        allMissing.addAll(reportedMissing);
+        return new RemovalProgress(change, rest, allMissing);
     }
 
     /** Returns the data that is missing if the removal completes without further confirmations. */
     List<MissingData> missing(RingKnowledge knowledge) {
-        var all = new ArrayList<>(missing);
-        unconfirmed.values().forEach(all::addAll);
-        return change.withUnplanned(all, knowledge);
+        var allMissing = new ArrayList<>(missing);
+        unconfirmed.values().forEach(allMissing::addAll);
+        return change.withUnplanned(allMissing, knowledge);
     }
 }

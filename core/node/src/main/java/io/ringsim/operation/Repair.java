@@ -104,10 +104,15 @@ public record Repair(NodeId node, RepairOptions options) implements Request {
         return new Repair(node, changed.build());
     }
 
+    private static Parallelism readParallelism(Arguments values) {
+        if (values.flag("sequential")) {
+            return Parallelism.SEQUENTIAL;
+        }
+        return values.flag("dc_parallel") ? Parallelism.DATACENTER_PARALLEL : Parallelism.PARALLEL;
+    }
+
     private static Request read(Arguments values) {
-        var parallelism = values.flag("sequential")
-                ? Parallelism.SEQUENTIAL
-                : values.flag("dc_parallel") ? Parallelism.DATACENTER_PARALLEL : Parallelism.PARALLEL;
+        var parallelism = readParallelism(values);
         return new Repair(
                 values.node(),
                 new RepairOptions(

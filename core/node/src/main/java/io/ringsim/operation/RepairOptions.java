@@ -95,7 +95,7 @@ public record RepairOptions(
             if (range.isWholeRing()) {
                 return Optional.of("Start and end tokens must be different.");
             }
-            if (owned.stream().noneMatch(own -> own.contains(range))) {
+            if (owned.stream().noneMatch(ownedRange -> ownedRange.contains(range))) {
                 return Optional.of("Requested range " + range + " is not fully contained in one of the node's ranges;"
                         + " this would lead to imprecise repair");
             }

@@ -7,6 +7,7 @@ import io.ringsim.ring.TokenRing;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -27,16 +28,7 @@ record RepairSession(String keyspace, List<TokenRange> ranges, List<NodeId> repl
         for (var keyspace : keyspaces) {
             if (repair.options().keyspaces().isEmpty()
                     || repair.options().keyspaces().contains(keyspace.name())) {
-                var byReplicas = new LinkedHashMap<List<NodeId>, List<TokenRange>>();
-                for (var range : keyspace.replication().rangesOf(ring, repair.node())) {
-                    var holders = keyspace.replication().replicas(ring, range.right());
-                    if (!repair.options().isPrimaryOnly() || holders.get(0).equals(repair.node())) {
-                        byReplicas
-                                .computeIfAbsent(replicas(repair, ring, holders), any -> new ArrayList<>())
-                                .addAll(requestedParts(range, repair.options().ranges()));
-                    }
-                }
-                byReplicas.forEach((replicas, ranges) -> {
+                rangesByReplicas(repair, ring, keyspace).forEach((replicas, ranges) -> {
                     if (replicas.size() > 1 && !ranges.isEmpty()) {
                         sessions.add(new RepairSession(keyspace.name(), ranges, replicas));
                     }
@@ -44,6 +36,21 @@ record RepairSession(String keyspace, List<TokenRange> ranges, List<NodeId> repl
             }
         }
         return sessions;
+    }
+
+    /** Groups the requested ranges of a keyspace by the replicas that take part in their repair. */
+    private static Map<List<NodeId>, List<TokenRange>> rangesByReplicas(
+            Repair repair, TokenRing ring, Keyspace keyspace) {
+        var byReplicas = new LinkedHashMap<List<NodeId>, List<TokenRange>>();
+        for (var range : keyspace.replication().rangesOf(ring, repair.node())) {
+            var holders = keyspace.replication().replicas(ring, range.right());
+            if (!repair.options().isPrimaryOnly() || holders.get(0).equals(repair.node())) {
+                byReplicas
+                        .computeIfAbsent(replicas(repair, ring, holders), any -> new ArrayList<>())
+                        .addAll(requestedParts(range, repair.options().ranges()));
+            }
+        }
+        return byReplicas;
     }
 
     /** Returns the non-wrapping parts of the range that were requested for repair. */
@@ -64,9 +71,9 @@ record RepairSession(String keyspace, List<TokenRange> ranges, List<NodeId> repl
                 && !datacenters.contains(ring.location(node).datacenter()));
         others.removeIf(node ->
                 !repair.options().hosts().isEmpty() && !repair.options().hosts().contains(node));
-        var all = new ArrayList<>(List.of(repair.node()));
-        all.addAll(others);
-        return List.copyOf(all);
+        var participants = new ArrayList<>(List.of(repair.node()));
+        participants.addAll(others);
+        return List.copyOf(participants);
     }
 
     /** Groups the replicas by parallelism. Replicas in a group validate concurrently, and groups run sequentially. */

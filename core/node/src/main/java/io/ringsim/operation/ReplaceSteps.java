@@ -41,7 +41,8 @@ record ReplaceSteps(OperationContext operation, Steps steps, Replace request) {
     /** Runs the steps, and continues if the replacement may begin. */
     Behavior<Command> verify(RingKnowledge knowledge, Next next) {
         return steps.discoverRing(
-                knowledge, known -> isSameName() ? hibernate(known, next) : checkForCollision(known, next));
+                knowledge,
+                discovered -> isSameName() ? hibernate(discovered, next) : checkForCollision(discovered, next));
     }
 
     /** Announcing hibernate supersedes the dead node's gossip state with that of this node, which has no data yet. */
@@ -72,7 +73,7 @@ record ReplaceSteps(OperationContext operation, Steps steps, Replace request) {
     }
 
     private Behavior<Command> checkForCollision(RingKnowledge knowledge, Next next) {
-        return steps.checkForCollision(knowledge, free -> steps.awaitRing(free, known -> verifyDead(known, next)));
+        return steps.checkForCollision(knowledge, free -> steps.awaitRing(free, later -> verifyDead(later, next)));
     }
 
     private Behavior<Command> verifyDead(RingKnowledge knowledge, Next next) {

@@ -145,7 +145,7 @@ final class RestoreReplicas {
 
     private static List<MissingData> with(
             List<MissingData> missing, List<Transfer> gained, RangeStreamer.Finished finished) {
-        var all = new ArrayList<>(missing);
+        var allMissing = new ArrayList<>(missing);
         var rest = new ArrayList<>(gained);
         finished.sessions().forEach(session -> rest.removeAll(session.done())); // a peer can have several sessions
         for (var session : finished.sessions()) {
@@ -154,10 +154,10 @@ final class RestoreReplicas {
                         .filter(transfer -> transfer.from().equals(session.peer()))
                         .toList();
                 rest.removeAll(lost);
-                all.addAll(MissingData.of(lost, session.failure()));
+                allMissing.addAll(MissingData.of(lost, session.failure()));
             }
         }
-        return all;
+        return allMissing;
     }
 
     private Behavior<Command> confirm(RingKnowledge knowledge, List<MissingData> missing) {

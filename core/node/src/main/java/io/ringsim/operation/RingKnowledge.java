@@ -65,13 +65,13 @@ public record RingKnowledge(
     /** {@return the place that the metadata log has recorded for a node, if any} */
     @API(status = API.Status.INTERNAL)
     public Optional<RingTopology.NodePlacement> placementOf(NodeId node) {
-        return topology.flatMap(known -> known.placementOf(node));
+        return topology.flatMap(current -> current.placementOf(node));
     }
 
     /** {@return the announcement of a node's shutdown that the metadata log has recorded, if any} */
     @API(status = API.Status.INTERNAL)
     public Optional<RingTopology.Ending> endingOf(NodeId node) {
-        return topology.flatMap(known -> known.endingOf(node));
+        return topology.flatMap(current -> current.endingOf(node));
     }
 
     /** {@return all places that the metadata log has recorded} */
@@ -83,7 +83,8 @@ public record RingKnowledge(
     /** {@return whether the metadata log has recorded that a node has left since the given epoch} */
     @API(status = API.Status.INTERNAL)
     public boolean hasDeparted(NodeId node, long epochOfNode) {
-        return topology.flatMap(known -> known.departureOf(node, epochOfNode)).isPresent();
+        return topology.flatMap(current -> current.departureOf(node, epochOfNode))
+                .isPresent();
     }
 
     /** Returns the view on which transfers are planned. A logged change is planned as if no other were in progress. */
@@ -208,8 +209,8 @@ public record RingKnowledge(
                 view, NodeSet.of(up).without(peers), otherSchema, ringDiscovered, keyspaces, loads, topology);
     }
 
-    private RingKnowledge withSchema(NodeId peer, String peerSchema, String own) {
-        boolean same = peerSchema.equals(own);
+    private RingKnowledge withSchema(NodeId peer, String peerSchema, String localSchema) {
+        boolean same = peerSchema.equals(localSchema);
         if (same ? !otherSchema.containsKey(peer) : peerSchema.equals(otherSchema.get(peer))) {
             return this;
         }
@@ -245,11 +246,11 @@ public record RingKnowledge(
      */
     public RingKnowledge afterLocalSchemaChange(NodeId self, String before, String now) {
         var others = new TreeMap<NodeId, String>();
-        var known = new TreeSet<>(view.ring().nodes());
-        known.addAll(view.joiners().keySet());
-        known.addAll(otherSchema.keySet());
-        known.remove(self);
-        for (var peer : known) {
+        var knownNodes = new TreeSet<>(view.ring().nodes());
+        knownNodes.addAll(view.joiners().keySet());
+        knownNodes.addAll(otherSchema.keySet());
+        knownNodes.remove(self);
+        for (var peer : knownNodes) {
             var peerSchema = otherSchema.getOrDefault(peer, before);
             if (!peerSchema.equals(now)) {
                 others.put(peer, peerSchema);

@@ -29,9 +29,9 @@ import java.util.function.BinaryOperator;
 record SnapshotSet(List<Snapshots.Stored> snapshots, Schema schema) {
 
     /** Selects the snapshots and tables of the scope. */
-    static SnapshotSet of(List<Snapshots.Stored> found, SnapshotScope scope) {
-        var named = found.stream()
-                .filter(each -> each.spec().name().equals(scope.name()))
+    static SnapshotSet of(List<Snapshots.Stored> stored, SnapshotScope scope) {
+        var named = stored.stream()
+                .filter(snapshot -> snapshot.spec().name().equals(scope.name()))
                 .toList();
         var newest = new TreeMap<Definition.Name, Schema.Entry>();
         for (var snapshot : named) {
@@ -42,14 +42,17 @@ record SnapshotSet(List<Snapshots.Stored> snapshots, Schema schema) {
         var schema = new Schema("", List.copyOf(newest.values())).restrictedTo(scope::includes);
         var tables = schema.metadata().stream().map(TableMetadata::id).toList();
         return new SnapshotSet(
-                named.stream().map(each -> each.restrictedTo(tables::contains)).toList(), schema);
+                named.stream()
+                        .map(snapshot -> snapshot.restrictedTo(tables::contains))
+                        .toList(),
+                schema);
     }
 
     /** Returns the first reason why a ring with the given schema would misread or hide the rows. */
     Optional<String> conflictWith(Schema live) {
         for (var type : types()) {
             if (typeIn(live, type)
-                    .filter(own -> !own.properties()
+                    .filter(liveType -> !liveType.properties()
                             .entrySet()
                             .containsAll(type.properties().entrySet()))
                     .isPresent()) {
@@ -58,7 +61,8 @@ record SnapshotSet(List<Snapshots.Stored> snapshots, Schema schema) {
             }
         }
         return schema.tables().stream()
-                .flatMap(table -> live.table(table.metadata().id()).flatMap(own -> conflict(table, own)).stream())
+                .flatMap(table ->
+                        live.table(table.metadata().id()).flatMap(liveTable -> conflict(table, liveTable)).stream())
                 .findFirst();
     }
 
@@ -106,7 +110,7 @@ record SnapshotSet(List<Snapshots.Stored> snapshots, Schema schema) {
 
     private static Optional<Described> typeIn(Schema live, Described type) {
         return live.described(Described.TYPE, type.keyspace()).stream()
-                .filter(own -> own.name().equals(type.name()))
+                .filter(candidate -> candidate.name().equals(type.name()))
                 .findFirst();
     }
 
@@ -117,25 +121,29 @@ record SnapshotSet(List<Snapshots.Stored> snapshots, Schema schema) {
     Schema addedTo(Schema live) {
         var missing = new ArrayList<Definition>();
         schema.keyspaces().stream()
-                .filter(each -> live.keyspace(each.keyspace().name()).isEmpty())
+                .filter(definition ->
+                        live.keyspace(definition.keyspace().name()).isEmpty())
                 .forEach(missing::add);
         types().stream().filter(type -> typeIn(live, type).isEmpty()).forEach(missing::add);
         for (var table : schema.tables()) {
-            var own = live.table(table.metadata().id());
+            var liveTable = live.table(table.metadata().id());
             var properties = droppedColumns(table);
-            own.ifPresent(existing -> properties.putAll(existing.properties()));
-            if (own.isEmpty()) {
+            liveTable.ifPresent(existing -> properties.putAll(existing.properties()));
+            if (liveTable.isEmpty()) {
                 missing.add(table);
-            } else if (!properties.equals(own.get().properties())) {
+            } else if (!properties.equals(liveTable.get().properties())) {
                 missing.add(TableDefinition.of(
-                        own.get().metadata(), own.get().columns(), own.get().indexes(), properties));
+                        liveTable.get().metadata(),
+                        liveTable.get().columns(),
+                        liveTable.get().indexes(),
+                        properties));
             }
         }
-        var all = live;
+        var extended = live;
         for (var definition : missing) {
-            all = all.with(definition);
+            extended = extended.with(definition);
         }
-        return all;
+        return extended;
     }
 
     /** Returns the ranges of each replica that none of the given snapshots has. */
@@ -143,15 +151,15 @@ record SnapshotSet(List<Snapshots.Stored> snapshots, Schema schema) {
         var reason = "no snapshot of this load has these ranges; load those of the other nodes too";
         var missing = new ArrayList<MissingData>();
         for (var replica : ring.nodes().stream().sorted().toList()) {
-            for (var own : KeyspaceRanges.owned(keyspaces, ring, replica)) {
+            for (var owned : KeyspaceRanges.owned(keyspaces, ring, replica)) {
                 var covered = loaded.stream()
-                        .flatMap(each -> each.covered(own.keyspace(), own.ranges()).stream())
+                        .flatMap(snapshot -> snapshot.covered(owned.keyspace(), owned.ranges()).stream())
                         .toList();
-                var lacking = own.ranges().stream()
+                var lacking = owned.ranges().stream()
                         .flatMap(range -> range.subtract(covered).stream())
                         .toList();
                 if (!lacking.isEmpty()) {
-                    missing.add(new MissingData(replica, own.keyspace(), lacking, reason));
+                    missing.add(new MissingData(replica, owned.keyspace(), lacking, reason));
                 }
             }
         }
@@ -165,7 +173,7 @@ record SnapshotSet(List<Snapshots.Stored> snapshots, Schema schema) {
     /** Returns the tables to load of which some snapshots have an earlier incarnation. */
     List<TableId> superseded() {
         return snapshots.stream()
-                .flatMap(each -> each.spec().schema().metadata().stream())
+                .flatMap(snapshot -> snapshot.spec().schema().metadata().stream())
                 .map(TableMetadata::id)
                 .filter(id -> schema.table(id).isPresent() && schema.isObsolete(id))
                 .map(TableId::named)

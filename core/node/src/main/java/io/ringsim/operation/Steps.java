@@ -144,8 +144,9 @@ final class Steps {
     boolean hasJoined(RingKnowledge knowledge) {
         return knowledge
                 .placementOf(operation.node())
-                .filter(own -> own.status() == Status.NORMAL
-                        && own.incarnation() == operation.record().metadata().incarnation())
+                .filter(placement -> placement.status() == Status.NORMAL
+                        && placement.incarnation()
+                                == operation.record().metadata().incarnation())
                 .isPresent();
     }
 
@@ -156,7 +157,7 @@ final class Steps {
     Behavior<Command> awaitRing(RingKnowledge knowledge, Next next) {
         report("JOINING: waiting for ring information");
         Predicate<RingKnowledge> isKnown =
-                known -> !known.up().isEmpty() && disagreeing(known).isEmpty();
+                latest -> !latest.up().isEmpty() && disagreeing(latest).isEmpty();
         var delay = operation
                 .settings()
                 .schemaDelay(operation.record().metadata().schema().isPresent());
@@ -173,12 +174,12 @@ final class Steps {
      * know (CASSANDRA-10731). Fails after the ring delay or 10 s, whichever is longer.
      */
     Behavior<Command> awaitSchema(RingKnowledge knowledge, Next next) {
-        return await(known -> disagreeing(known).isEmpty(), discoveryTimeout(), knowledge, next);
+        return await(latest -> disagreeing(latest).isEmpty(), discoveryTimeout(), knowledge, next);
     }
 
     private Behavior<Command> await(
             Predicate<RingKnowledge> isKnown, Duration timeout, RingKnowledge knowledge, Next next) {
-        return await(isKnown, timeout, knowledge, next, known -> failed(discoveryFailure(known)));
+        return await(isKnown, timeout, knowledge, next, latest -> failed(discoveryFailure(latest)));
     }
 
     /** Continues with {@code next} as soon as the condition holds, or with {@code timedOut} after the timeout. */
@@ -192,7 +193,7 @@ final class Steps {
     }
 
     private Behavior<Command> awaiting(
-            Predicate<RingKnowledge> isKnown, RingKnowledge known, Next next, Next timedOut) {
+            Predicate<RingKnowledge> isKnown, RingKnowledge knowledge, Next next, Next timedOut) {
         return Behaviors.receive(Command.class)
                 .onMessage(RingChanged.class, change -> {
                     if (!isKnown.test(change.knowledge())) {
@@ -201,7 +202,7 @@ final class Steps {
                     cancelWakeUp();
                     return next.apply(change.knowledge());
                 })
-                .onMessageEquals(DelayElapsed.INSTANCE, () -> timedOut.apply(known))
+                .onMessageEquals(DelayElapsed.INSTANCE, () -> timedOut.apply(knowledge))
                 .onMessage(Cancel.class, cancel -> failed(cancel.reason()))
                 .onAnyMessage(unexpected -> Behaviors.unhandled())
                 .build();

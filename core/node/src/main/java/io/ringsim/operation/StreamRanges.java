@@ -96,10 +96,10 @@ public record StreamRanges(NodeId node, NodeId target, String keyspace, List<Str
     @Override
     @API(status = API.Status.INTERNAL)
     public MovementPlan movement(RingView view, List<Keyspace> keyspaces, SourceChoice choice) {
-        var found = keyspaces.stream()
+        var matching = keyspaces.stream()
                 .filter(candidate -> candidate.name().equals(keyspace))
                 .findFirst();
-        if (found.isEmpty()) {
+        if (matching.isEmpty()) {
             return Refusal.invalid("Keyspace " + keyspace + " does not exist");
         } else if (node.equals(target)) {
             return Refusal.invalid(node + " cannot stream to itself; name another replica as the target");
@@ -111,7 +111,7 @@ public record StreamRanges(NodeId node, NodeId target, String keyspace, List<Str
                 return new Refusal(Refusal.Kind.NODE_DOWN, end + " is down; start it first");
             }
         }
-        return between(view.ring(), found.get());
+        return between(view.ring(), matching.get());
     }
 
     /** Plans the transfers between two live members. */
@@ -133,9 +133,11 @@ public record StreamRanges(NodeId node, NodeId target, String keyspace, List<Str
         var wanted =
                 TokenRange.normalise(ranges.isEmpty() ? replicated.replication().rangesOf(ring, target) : ranges);
         var transfers = new ArrayList<Transfer>();
-        for (var own : replicated.replication().rangesOf(ring, node)) {
+        for (var ownedRange : replicated.replication().rangesOf(ring, node)) {
             for (var range : wanted) {
-                own.intersection(range).forEach(part -> transfers.add(new Transfer(keyspace, part, node, target)));
+                ownedRange
+                        .intersection(range)
+                        .forEach(part -> transfers.add(new Transfer(keyspace, part, node, target)));
             }
         }
         return transfers.isEmpty()

@@ -61,7 +61,8 @@ final class StreamingStep {
             BiFunction<Finished, RingKnowledge, Behavior<Command>> next) {
         var events = context.messageAdapter(RangeStreamer.Event.class, Streamed::new);
         operation.streamer().tell(new RangeStreamer.Stream(plan, name, transfers, events));
-        Consumer<List<Transfer>> saveDone = all -> operation.owner().tell(new PersistState(stage, tokens, all));
+        Consumer<List<Transfer>> saveDone =
+                completed -> operation.owner().tell(new PersistState(stage, tokens, completed));
         return new StreamingStep(operation, plan, saveDone, next).streaming(done, knowledge);
     }
 
@@ -97,10 +98,10 @@ final class StreamingStep {
             return next.apply(finished, knowledge);
         }
         if (event instanceof SessionEnded ended && !ended.result().done().isEmpty()) {
-            var all = new ArrayList<>(done);
-            all.addAll(ended.result().done());
-            saveDone.accept(all);
-            return streaming(List.copyOf(all), knowledge);
+            var completed = new ArrayList<>(done);
+            completed.addAll(ended.result().done());
+            saveDone.accept(completed);
+            return streaming(List.copyOf(completed), knowledge);
         }
         return Behaviors.same();
     }

@@ -16,6 +16,7 @@ public record Proposal<V>(Ballot ballot, Optional<V> value) {
     }
 
     public boolean isLaterThan(Optional<Proposal<V>> other) {
-        return other.filter(known -> known.ballot().compareTo(ballot) >= 0).isEmpty();
+        return other.filter(proposal -> proposal.ballot().compareTo(ballot) >= 0)
+                .isEmpty();
     }
 }

@@ -150,12 +150,11 @@ public final class ResourceQueue {
         if (now - bulkUntil > SMOOTHING_MIN) {
             capacity.clear(); // like queued chunks, paced transfers make room only while other work lasts
         }
-        return now < stalledUntil
-                ? Capacity.Use.stalled(capacity, stalledUntil)
-                : new Capacity.Use(
-                        capacity,
-                        nanosPerByte * slowdownAt(now) / freeAt.length,
-                        now < slowUntil ? slowUntil : Long.MAX_VALUE);
+        if (now < stalledUntil) {
+            return Capacity.Use.stalled(capacity, stalledUntil);
+        }
+        return new Capacity.Use(
+                capacity, nanosPerByte * slowdownAt(now) / freeAt.length, now < slowUntil ? slowUntil : Long.MAX_VALUE);
     }
 
     private double bulkShare(long now) {

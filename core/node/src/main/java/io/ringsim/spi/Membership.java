@@ -137,8 +137,8 @@ public interface Membership {
 
         /** Returns the resulting endpoint state of the dead node, or empty if the announcement has no effect. */
         public Optional<Endpoint> after(Optional<Endpoint> last, NodeId by) {
-            return last.filter(known -> known.generation() < generation && !dead.equals(by))
-                    .map(known -> known.removedBy(generation, status, by));
+            return last.filter(endpoint -> endpoint.generation() < generation && !dead.equals(by))
+                    .map(endpoint -> endpoint.removedBy(generation, status, by));
         }
 
         @Override

@@ -121,9 +121,9 @@ public interface Snapshots {
         /** Returns the parts of the ranges of a keyspace that the snapshot covers. */
         public List<TokenRange> covered(String keyspace, List<TokenRange> wanted) {
             return ranges.stream()
-                    .filter(own -> own.keyspace().equals(keyspace))
-                    .flatMap(own -> own.ranges().stream())
-                    .flatMap(own -> wanted.stream().flatMap(range -> own.intersection(range).stream()))
+                    .filter(keyspaceRanges -> keyspaceRanges.keyspace().equals(keyspace))
+                    .flatMap(keyspaceRanges -> keyspaceRanges.ranges().stream())
+                    .flatMap(ownedRange -> wanted.stream().flatMap(range -> ownedRange.intersection(range).stream()))
                     .toList();
         }
     }

@@ -49,9 +49,10 @@ public final class Amounts {
         }
         if (seconds == 0) {
             long micros = duration.toNanos() / 1_000;
-            return micros == 0
-                    ? duration.toNanos() + "ns"
-                    : micros < 1_000 ? micros + "us" : threeDigits(micros / 1e3) + "ms";
+            if (micros == 0) {
+                return duration.toNanos() + "ns";
+            }
+            return micros < 1_000 ? micros + "us" : threeDigits(micros / 1e3) + "ms";
         }
         if (seconds < 60) {
             return threeDigits(duration.toMillis() / 1e3) + "s";
@@ -116,6 +117,9 @@ public final class Amounts {
     }
 
     private static String threeDigits(double value) {
-        return decimal(value, Math.abs(value) < 9.995 ? 2 : Math.abs(value) < 99.95 ? 1 : 0);
+        if (Math.abs(value) < 9.995) {
+            return decimal(value, 2);
+        }
+        return decimal(value, Math.abs(value) < 99.95 ? 1 : 0);
     }
 }

@@ -185,7 +185,10 @@ public record Cell(Bytes column, List<Bytes> path, long timestamp, int ttl, long
     }
 
     private int precedence() {
-        return isTombstone() ? 2 : isExpiring() ? 1 : 0;
+        if (isTombstone()) {
+            return 2;
+        }
+        return isExpiring() ? 1 : 0;
     }
 
     /** {@return the total size of the column name, path and value, in bytes} */

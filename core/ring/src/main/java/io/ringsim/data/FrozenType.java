@@ -43,7 +43,8 @@ record FrozenType(Kind kind, List<ComparatorType> parts) implements ComparatorTy
 
     FrozenType {
         parts = List.copyOf(parts);
-        int expected = kind == Kind.MAP ? 2 : kind == Kind.TUPLE ? parts.size() : 1;
+        int collectionArity = kind == Kind.MAP ? 2 : 1;
+        int expected = kind == Kind.TUPLE ? parts.size() : collectionArity;
         if (parts.size() != expected) {
             throw new IllegalArgumentException(
                     kind.className + " requires " + expected + " type parameters, not " + parts.size());

@@ -190,33 +190,33 @@ public final class LazyRow implements RowData {
         }
 
         private @Nullable Cell takeLowest() {
-            var one = leftHead == null && left.hasNext() ? left.next() : leftHead;
+            var head = leftHead == null && left.hasNext() ? left.next() : leftHead;
             var other = rightHead == null && right.hasNext() ? right.next() : rightHead;
             leftHead = null;
             rightHead = null;
-            if (one == null || other == null) {
-                return one == null ? other : one;
+            if (head == null || other == null) {
+                return head == null ? other : head;
             }
-            int order = one.compareNames(other);
+            int order = head.compareNames(other);
             if (order < 0) {
                 rightHead = other;
-                return one;
+                return head;
             }
             if (order > 0) {
-                leftHead = one;
+                leftHead = head;
                 return other;
             }
-            return one.reconcile(other);
+            return head.reconcile(other);
         }
 
         @Override
         public Cell next() {
-            var found = hasNext() ? next : null;
-            if (found == null) {
+            var cell = hasNext() ? next : null;
+            if (cell == null) {
                 throw new NoSuchElementException();
             }
             next = null;
-            return found;
+            return cell;
         }
     }
 }

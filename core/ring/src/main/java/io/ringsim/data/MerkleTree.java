@@ -57,13 +57,13 @@ public final class MerkleTree {
         int reached = 0;
         while (reached < depth) {
             var halves = new ArrayList<TokenRange>(ranges.size() * 2);
-            for (var each : ranges) {
-                var middle = partitioner.midpoint(each.left(), each.right());
-                if (middle.equals(each.left()) || middle.equals(each.right())) {
+            for (var parent : ranges) {
+                var middle = partitioner.midpoint(parent.left(), parent.right());
+                if (middle.equals(parent.left()) || middle.equals(parent.right())) {
                     return tree(range, reached, ranges);
                 }
-                halves.add(new TokenRange(each.left(), middle));
-                halves.add(new TokenRange(middle, each.right()));
+                halves.add(new TokenRange(parent.left(), middle));
+                halves.add(new TokenRange(middle, parent.right()));
             }
             ranges = halves;
             reached++;

@@ -198,12 +198,17 @@ public final class Partition {
         return new Partition(
                 key,
                 deletion.max(other.deletion),
-                staticRow.isEmpty()
-                        ? other.staticRow
-                        : other.staticRow.isEmpty() ? staticRow : staticRow.merge(other.staticRow),
+                mergeStaticRow(other.staticRow),
                 merged,
                 ranges.merge(other.ranges, table.comparator()),
                 union.bytes);
+    }
+
+    private Row mergeStaticRow(Row other) {
+        if (staticRow.isEmpty()) {
+            return other;
+        }
+        return other.isEmpty() ? staticRow : staticRow.merge(other);
     }
 
     /** Merges rows, and tracks the total data size of the result. */

@@ -69,11 +69,11 @@ public record RangePage(List<Partition> partitions, int rows, int rowsOfLast, Op
     }
 
     /** Skips the rows outside the slices while the partition is read, because it may be larger than the heap. */
-    private static UnfilteredRows rowsIn(List<Slice> slices, UnfilteredRows all, TableMetadata table) {
+    private static UnfilteredRows rowsIn(List<Slice> slices, UnfilteredRows partition, TableMetadata table) {
         if (slices.equals(WHOLE)) {
-            return all;
+            return partition;
         }
-        return all.only(clustering ->
+        return partition.only(clustering ->
                 slices.stream().anyMatch(slice -> slice.contains(Row.empty(clustering), table.comparator())));
     }
 

@@ -31,17 +31,17 @@ record RangeTombstones(List<RangeTombstone> ranges) {
             var from = Position.TOP;
             var to = Position.TOP;
             var deletion = Deletion.LIVE;
-            for (var each : new RangeTombstone[] {left, right}) {
-                if (each != null) {
-                    from = min(from, max(each.slice().from(), reached, order), order);
+            for (var tombstone : new RangeTombstone[] {left, right}) {
+                if (tombstone != null) {
+                    from = min(from, max(tombstone.slice().from(), reached, order), order);
                 }
             }
-            for (var each : new RangeTombstone[] {left, right}) {
-                if (each != null && each.slice().from().compareTo(from, order) <= 0) {
-                    deletion = deletion.max(each.deletion());
-                    to = min(to, each.slice().to(), order);
-                } else if (each != null) {
-                    to = min(to, each.slice().from(), order);
+            for (var tombstone : new RangeTombstone[] {left, right}) {
+                if (tombstone != null && tombstone.slice().from().compareTo(from, order) <= 0) {
+                    deletion = deletion.max(tombstone.deletion());
+                    to = min(to, tombstone.slice().to(), order);
+                } else if (tombstone != null) {
+                    to = min(to, tombstone.slice().from(), order);
                 }
             }
             append(merged, new RangeTombstone(new Slice(from, to), deletion), order);

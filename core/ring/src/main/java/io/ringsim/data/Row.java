@@ -183,16 +183,29 @@ public final class Row implements RowData {
         int j = 0;
         Cell columnCell = null;
         while (i < cells.length || j < other.cells.length) {
-            int order = i == cells.length ? 1 : j == other.cells.length ? -1 : cells[i].compareNames(other.cells[j]);
-            var cell = order < 0 ? cells[i] : order > 0 ? other.cells[j] : cells[i].reconcile(other.cells[j]);
-            i += order <= 0 ? 1 : 0;
-            j += order >= 0 ? 1 : 0;
+            int order = compareCells(i, other, j);
+            Cell cell;
+            if (order < 0) {
+                cell = cells[i++];
+            } else if (order > 0) {
+                cell = other.cells[j++];
+            } else {
+                cell = cells[i++].reconcile(other.cells[j++]);
+            }
             columnCell = cell.isElement() ? columnCell : cell;
             if (!newest.deletes(cell.timestamp()) && (columnCell == null || !columnCell.covers(cell))) {
                 merged.add(cell);
             }
         }
         return of(clustering, newest.deletes(alive.timestamp()) ? Liveness.NONE : alive, newest, merged);
+    }
+
+    /** Compares a cell of this row with a cell of another row by name. The end of a row sorts after every cell. */
+    private int compareCells(int index, Row other, int otherIndex) {
+        if (index == cells.length) {
+            return 1;
+        }
+        return otherIndex == other.cells.length ? -1 : cells[index].compareNames(other.cells[otherIndex]);
     }
 
     /** {@return a copy that has only the cells of the given columns} */

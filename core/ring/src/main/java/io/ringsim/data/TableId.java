@@ -86,10 +86,11 @@ public record TableId(String keyspace, String table, Incarnation incarnation) im
 
     /** {@return a name that is unique within the keyspace: {@code orders} if initial, otherwise like {@code orders@3.0-5e1f09c3}} */
     public String uniqueName() {
-        return isInitial()
-                ? table
-                : table + "@" + incarnation.created + "." + incarnation.truncations
-                        + (incarnation.tag == 0 ? "" : "-" + Integer.toHexString(incarnation.tag));
+        if (isInitial()) {
+            return table;
+        }
+        var tagSuffix = incarnation.tag == 0 ? "" : "-" + Integer.toHexString(incarnation.tag);
+        return table + "@" + incarnation.created + "." + incarnation.truncations + tagSuffix;
     }
 
     @Override

@@ -47,7 +47,11 @@ public record TypeClassName(String name, List<String> parameters) {
                 parameters.add(type.substring(start, i).strip());
                 start = i + 1;
             }
-            depth += next == '(' ? 1 : next == ')' ? -1 : 0;
+            depth += switch (next) {
+                case '(' -> 1;
+                case ')' -> -1;
+                default -> 0;
+            };
             if (depth > depthMax) {
                 throw new IllegalArgumentException("the type is nested too deeply");
             } else if (depth < 0 && start < type.length()) {

@@ -174,8 +174,8 @@ public final class UnfilteredRows implements Iterator<Unfiltered> {
         /** Passes the next element to {@link #offer} and returns true, or returns false at the end. */
         abstract boolean advance();
 
-        final void offer(Unfiltered found) {
-            next = found;
+        final void offer(Unfiltered unfiltered) {
+            next = unfiltered;
         }
 
         @Override
@@ -188,9 +188,9 @@ public final class UnfilteredRows implements Iterator<Unfiltered> {
             if (!hasNext()) {
                 throw new NoSuchElementException();
             }
-            var found = next;
+            var unfiltered = next;
             next = NOTHING;
-            return found;
+            return unfiltered;
         }
     }
 
@@ -223,9 +223,9 @@ public final class UnfilteredRows implements Iterator<Unfiltered> {
         boolean advance() {
             while (!heads.isEmpty()) {
                 var position = lowest();
-                var found = position.side() == 0 ? mergeRows(position) : mergeMarkers(position);
-                if (found != null) {
-                    offer(found);
+                var merged = position.side() == 0 ? mergeRows(position) : mergeMarkers(position);
+                if (merged != null) {
+                    offer(merged);
                     return true;
                 }
             }

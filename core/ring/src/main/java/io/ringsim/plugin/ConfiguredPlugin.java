@@ -50,13 +50,13 @@ public final class ConfiguredPlugin<T extends Plugin> implements Supplier<T> {
     }
 
     void validate() {
-        var given = new PluginOptions(options, durations);
+        var pluginOptions = new PluginOptions(options, durations);
         var errors = new TreeMap<String, String>();
         try {
-            guarded().configure(given);
-            given.rejectUnknown();
+            guarded().configure(pluginOptions);
+            pluginOptions.rejectUnknown();
         } catch (PluginException failure) {
-            if (given.errors().isEmpty()) { // otherwise the fallback of an invalid option is the likely cause
+            if (pluginOptions.errors().isEmpty()) { // otherwise the fallback of an invalid option is the likely cause
                 errors.put(
                         "",
                         failure.getCause() instanceof IllegalArgumentException rejection
@@ -64,7 +64,7 @@ public final class ConfiguredPlugin<T extends Plugin> implements Supplier<T> {
                                 : String.valueOf(failure.getMessage()));
             }
         }
-        given.errors().forEach((key, problem) -> errors.put(key, key + " of " + this + ": " + problem));
+        pluginOptions.errors().forEach((key, problem) -> errors.put(key, key + " of " + this + ": " + problem));
         if (!errors.isEmpty()) {
             throw new InvalidPluginOptionsException(errors);
         }
@@ -79,6 +79,7 @@ public final class ConfiguredPlugin<T extends Plugin> implements Supplier<T> {
                 (proxy, method, arguments) -> invoke(target, method, arguments)));
     }
 
+    @SuppressWarnings("PMD.PreserveStackTrace") // unwraps the InvocationTargetException and keeps its cause
     private @Nullable Object invoke(Plugin target, Method method, Object[] arguments) throws IllegalAccessException {
         try {
             var result = method.invoke(target, arguments);

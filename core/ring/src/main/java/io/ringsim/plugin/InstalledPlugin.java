@@ -26,12 +26,12 @@ public record InstalledPlugin(String name, Class<?> type, Supplier<? extends Plu
     public static synchronized List<InstalledPlugin> all() {
         var loader = Thread.currentThread().getContextClassLoader();
         var cached = FOUND.get(loader);
-        var found = cached == null ? null : cached.get();
-        if (found == null) {
-            found = load(loader);
-            FOUND.put(loader, new SoftReference<>(found));
+        var plugins = cached == null ? null : cached.get();
+        if (plugins == null) {
+            plugins = load(loader);
+            FOUND.put(loader, new SoftReference<>(plugins));
         }
-        return found;
+        return plugins;
     }
 
     private static List<InstalledPlugin> load(ClassLoader loader) {

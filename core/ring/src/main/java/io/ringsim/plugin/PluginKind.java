@@ -52,7 +52,8 @@ public record PluginKind<T extends Plugin>(String title, Class<T> type, List<T> 
 
     private SortedMap<String, InstalledPlugin> installed() {
         var byName = new TreeMap<String, InstalledPlugin>();
-        builtIn.forEach(one -> byName.put(one.name(), new InstalledPlugin(one.name(), one.getClass(), () -> one)));
+        builtIn.forEach(plugin ->
+                byName.put(plugin.name(), new InstalledPlugin(plugin.name(), plugin.getClass(), () -> plugin)));
         for (var plugin : InstalledPlugin.all()) {
             if (type.isAssignableFrom(plugin.type())) {
                 var other = byName.put(plugin.name(), plugin);

@@ -35,25 +35,25 @@ final class DatacenterPlacement {
     }
 
     private int[] positions() {
-        var all = new int[ring.size()];
+        var ringPositions = new int[ring.size()];
         int count = 0;
-        for (int position = 0; position < all.length; position++) {
+        for (int position = 0; position < ringPositions.length; position++) {
             if (racks[ring.ownerAt(position)] >= 0) {
-                all[count++] = position;
+                ringPositions[count++] = position;
             }
         }
-        return Arrays.copyOf(all, count);
+        return Arrays.copyOf(ringPositions, count);
     }
 
     /** Maps each ring position to the index of this datacenter's first token at or after it. */
     private int[] firsts() {
-        var all = new int[ring.size()];
+        var byPosition = new int[ring.size()];
         int next = 0;
-        for (int position = 0; position < all.length; position++) {
-            all[position] = next;
+        for (int position = 0; position < byPosition.length; position++) {
+            byPosition[position] = next;
             next += next < positions.length && positions[next] == position ? 1 : 0;
         }
-        return all;
+        return byPosition;
     }
 
     /** Returns the number of replicas of each token in this datacenter. */

@@ -27,7 +27,11 @@ public final class GrowingRing {
 
         /** Returns a value that is equal for the locations of one scope. */
         List<Object> key(Location location) {
-            return List.of(this, this == RING ? "" : this == RACK ? location : location.datacenter());
+            return switch (this) {
+                case RING -> List.of(this, "");
+                case DATACENTER, DATACENTER_BY_RACK -> List.of(this, location.datacenter());
+                case RACK -> List.of(this, location);
+            };
         }
     }
 

@@ -21,7 +21,7 @@ public final class LegacyReplicaOrder {
         private final int racks;
         private final Set<String> seen = new TreeSet<>();
         private final Set<NodeId> skippedNodes = new LinkedHashSet<>();
-        private final Set<NodeId> found = new LinkedHashSet<>();
+        private final Set<NodeId> chosen = new LinkedHashSet<>();
 
         Datacenter(TokenRing ring, String name, int factor) {
             var locations = ring.nodes().stream()
@@ -33,12 +33,12 @@ public final class LegacyReplicaOrder {
         }
 
         private boolean isDone() {
-            return found.size() >= required;
+            return chosen.size() >= required;
         }
 
         private void add(NodeId node, Set<NodeId> replicas) {
             if (!isDone()) {
-                found.add(node);
+                chosen.add(node);
                 replicas.add(node);
             }
         }

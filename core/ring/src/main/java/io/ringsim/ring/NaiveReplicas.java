@@ -105,8 +105,8 @@ public final class NaiveReplicas {
 
     /** Returns the owners of all tokens in clockwise order, starting at the first token at or after the given one. */
     private List<NodeId> walk(Token token) {
-        int found = Collections.binarySearch(tokens, token);
-        int start = found >= 0 ? found : -found - 1;
+        int index = Collections.binarySearch(tokens, token);
+        int start = index >= 0 ? index : -index - 1;
         return ownersTwice.subList(start, start + tokens.size());
     }
 

@@ -55,7 +55,8 @@ public final class NodeSet extends AbstractSet<NodeId> implements SortedSet<Node
         var next = new TreeSet<>(exceptions);
         int changes = 0;
         for (var node : nodes) {
-            changes += (isShared(node) == isPresent ? next.remove(node) : next.add(node)) ? 1 : 0;
+            boolean hasChanged = isShared(node) == isPresent ? next.remove(node) : next.add(node);
+            changes += hasChanged ? 1 : 0;
         }
         return new NodeSet(shared, next, size + (isPresent ? changes : -changes));
     }
@@ -82,10 +83,10 @@ public final class NodeSet extends AbstractSet<NodeId> implements SortedSet<Node
     }
 
     private SortedSet<NodeId> expanded() {
-        var all = new TreeSet<>(shared);
-        all.addAll(exceptions);
-        exceptions.stream().filter(this::isShared).forEach(all::remove);
-        return Collections.unmodifiableSortedSet(all);
+        var members = new TreeSet<>(shared);
+        members.addAll(exceptions);
+        exceptions.stream().filter(this::isShared).forEach(members::remove);
+        return Collections.unmodifiableSortedSet(members);
     }
 
     @Override

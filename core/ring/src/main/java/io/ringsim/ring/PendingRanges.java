@@ -46,12 +46,12 @@ public final class PendingRanges {
         if (byRange.isEmpty()) {
             return List.of();
         }
-        var known = segments;
-        if (known == null) {
-            known = RangeSegments.of(byRange);
-            segments = known;
+        var cached = segments;
+        if (cached == null) {
+            cached = RangeSegments.of(byRange);
+            segments = cached;
         }
-        return known.at(token);
+        return cached.at(token);
     }
 
     /** {@return an immutable list of the ranges that are pending for a node} */
@@ -136,8 +136,8 @@ public final class PendingRanges {
             TokenRing remaining,
             SortedMap<TokenRange, SortedSet<NodeId>> gained) {
         var movers = view.moving().keySet().stream().filter(remaining::isMember).toList();
-        int all = (1 << Math.min(movers.size(), MAX_INDEPENDENT_MOVES)) - 1;
-        for (int arrived = 1; arrived <= all && movers.size() > 1; arrived++) {
+        int allArrived = (1 << Math.min(movers.size(), MAX_INDEPENDENT_MOVES)) - 1;
+        for (int arrived = 1; arrived <= allArrived && movers.size() > 1; arrived++) {
             var after = remaining;
             var arrivedNodes = new ArrayList<NodeId>();
             for (int i = 0; i < movers.size(); i++) {

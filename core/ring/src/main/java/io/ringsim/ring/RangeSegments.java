@@ -35,8 +35,8 @@ record RangeSegments(List<Token> ends, List<List<NodeId>> nodes) {
     }
 
     List<NodeId> at(Token token) {
-        int found = Collections.binarySearch(ends, token);
-        int at = found >= 0 ? found : -found - 1;
+        int index = Collections.binarySearch(ends, token);
+        int at = index >= 0 ? index : -index - 1;
         return nodes.get(at == ends.size() ? 0 : at);
     }
 }

@@ -24,19 +24,19 @@ final class RangeSplits {
      * later nodes have ranges of many sizes to choose from.
      */
     static List<Token> ofLargestRanges(AllocationRing ring, int count, RandomGenerator random) {
-        var all = new TreeSet<Token>();
-        ring.vnodes().forEach(vnode -> all.add(vnode.token));
-        var fractions = new Random(all.size());
+        var ringTokens = new TreeSet<Token>();
+        ring.vnodes().forEach(vnode -> ringTokens.add(vnode.token));
+        var fractions = new Random(ringTokens.size());
         var chosen = new ArrayList<Token>();
-        if (all.isEmpty()) {
+        if (ringTokens.isEmpty()) {
             chosen.add(ring.partitioner().randomToken(random));
-            all.addAll(chosen);
+            ringTokens.addAll(chosen);
         }
         var ranges = new PriorityQueue<>(
                 Comparator.comparingDouble((TokenRange range) -> -TokenArithmetic.size(range.left(), range.right()))
                         .thenComparing(TokenRange::right));
-        var previous = all.last();
-        for (var token : all) {
+        var previous = ringTokens.last();
+        for (var token : ringTokens) {
             ranges.add(new TokenRange(previous, token));
             previous = token;
         }

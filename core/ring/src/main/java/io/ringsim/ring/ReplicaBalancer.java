@@ -117,12 +117,12 @@ final class ReplicaBalancer {
 
     /** Fills {@link #before} with the nearest token of each group, and returns the index at which the span starts. */
     private int walkBack(Vnode from, int ownGroup) {
-        int found = 0;
+        int groupCount = 0;
         for (var vnode = from; ; vnode = vnode.previous) {
-            if (!contains(before, found, vnode.owner.group)) {
-                before[found++] = vnode;
-                if (found == before.length || vnode.owner.group == ownGroup) {
-                    return found - 1;
+            if (!contains(before, groupCount, vnode.owner.group)) {
+                before[groupCount++] = vnode;
+                if (groupCount == before.length || vnode.owner.group == ownGroup) {
+                    return groupCount - 1;
                 }
             }
         }
@@ -130,10 +130,10 @@ final class ReplicaBalancer {
 
     /** Fills {@link #after} with the tokens that replicate the range that ends at a token. */
     private void walkForward(Vnode from) {
-        int found = 0;
-        for (var vnode = from; found < after.length; vnode = vnode.next) {
-            if (!contains(after, found, vnode.owner.group)) {
-                after[found++] = vnode;
+        int groupCount = 0;
+        for (var vnode = from; groupCount < after.length; vnode = vnode.next) {
+            if (!contains(after, groupCount, vnode.owner.group)) {
+                after[groupCount++] = vnode;
             }
         }
     }

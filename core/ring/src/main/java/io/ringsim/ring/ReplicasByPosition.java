@@ -10,13 +10,13 @@ final class ReplicasByPosition {
     private final TokenRing ring;
     private final ReplicationStrategy strategy;
     private final Placement placement;
-    private final AtomicReferenceArray<List<NodeId>> known;
+    private final AtomicReferenceArray<List<NodeId>> cache;
 
     ReplicasByPosition(TokenRing ring, ReplicationStrategy strategy) {
         this.ring = ring;
         this.strategy = strategy;
         this.placement = Placement.of(strategy, ring);
-        this.known = new AtomicReferenceArray<>(ring.size());
+        this.cache = new AtomicReferenceArray<>(ring.size());
     }
 
     /** Returns whether this cache was created for the same strategy instance. An equal instance returns false. */
@@ -26,12 +26,12 @@ final class ReplicasByPosition {
     }
 
     List<NodeId> at(int position) {
-        var replicas = known.getPlain(position);
+        var replicas = cache.getPlain(position);
         if (replicas == null) {
             replicas = IntStream.of(placement.at(position))
                     .mapToObj(ring.nodes()::get)
                     .toList();
-            known.set(position, replicas);
+            cache.set(position, replicas);
         }
         return replicas;
     }
@@ -48,7 +48,7 @@ final class ReplicasByPosition {
                     .toArray();
         }
         return Arrays.stream(ring.positionsOf(index))
-                .flatMap(own -> backFrom(own, index))
+                .flatMap(ownedPosition -> backFrom(ownedPosition, index))
                 .sorted()
                 .toArray();
     }
@@ -57,8 +57,8 @@ final class ReplicasByPosition {
      * Returns the positions that the node replicates, going backwards from one of its tokens to its previous token
      * (exclusive).
      */
-    private IntStream backFrom(int own, int index) {
-        return IntStream.iterate(own, position -> position >= 0 && holds(index, position), position -> {
+    private IntStream backFrom(int ownedPosition, int index) {
+        return IntStream.iterate(ownedPosition, position -> position >= 0 && holds(index, position), position -> {
             int previous = position == 0 ? ring.size() - 1 : position - 1;
             return ring.ownerAt(previous) == index ? -1 : previous;
         });

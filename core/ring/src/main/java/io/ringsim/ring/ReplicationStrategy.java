@@ -66,11 +66,11 @@ public sealed interface ReplicationStrategy extends ReplicaPlacement
     /** {@return an unmodifiable map from each primary range to its replicas, sorted by the right bound of the range} */
     @API(status = API.Status.INTERNAL)
     default SortedMap<TokenRange, List<NodeId>> replicas(TokenRing ring) {
-        var all = new TreeMap<TokenRange, List<NodeId>>(Comparator.comparing(TokenRange::right));
+        var byRange = new TreeMap<TokenRange, List<NodeId>>(Comparator.comparing(TokenRange::right));
         for (int position = 0; position < ring.size(); position++) {
-            all.put(ring.range(position), ring.replicas(this).at(position));
+            byRange.put(ring.range(position), ring.replicas(this).at(position));
         }
-        return Collections.unmodifiableSortedMap(all);
+        return Collections.unmodifiableSortedMap(byRange);
     }
 
     /**

@@ -187,7 +187,9 @@ public final class RingView {
     /** Returns a view that takes the generations of its nodes from another view, unless they are lower. */
     public RingView withGenerationsOf(RingView other) {
         return changed(
-                other, builder -> builder.generations.replaceAll((node, own) -> Math.max(own, other.generation(node))));
+                other,
+                builder -> builder.generations.replaceAll(
+                        (node, generation) -> Math.max(generation, other.generation(node))));
     }
 
     /** Returns the result of a change, which is cached under the key. */
@@ -209,8 +211,8 @@ public final class RingView {
 
     private <T> T intern(Class<T> type, T value) {
         synchronized (interned) {
-            var known = interned.computeIfAbsent(value, WeakReference::new).get();
-            return known == null ? value : type.cast(known);
+            var canonical = interned.computeIfAbsent(value, WeakReference::new).get();
+            return canonical == null ? value : type.cast(canonical);
         }
     }
 
@@ -226,14 +228,14 @@ public final class RingView {
      * at its current tokens, with its known generation and version 0, so that any later update supersedes it.
      */
     public List<Endpoint> members() {
-        var known = members;
-        if (known == null) {
+        var cached = members;
+        if (cached == null) {
             // Every node copies the list into its record, which costs nothing only for a result of List.copyOf.
-            known = List.copyOf(
+            cached = List.copyOf(
                     ring.members().stream().map(this::toSavedEndpoint).toList());
-            members = known;
+            members = cached;
         }
-        return known;
+        return cached;
     }
 
     private Endpoint toSavedEndpoint(TokenRing.Member member) {
@@ -310,16 +312,16 @@ public final class RingView {
 
     /** Returns, for each node that joins, leaves or moves, the ring that results if only its change completes. */
     public SortedMap<NodeId, TokenRing> futureRings() {
-        var known = futureRings;
-        if (known == null) {
+        var cached = futureRings;
+        if (cached == null) {
             var rings = new TreeMap<NodeId, TokenRing>();
             joining.forEach((node, tokens) -> rings.put(node, ring.takenOverBy(node, location(node), tokens)));
             moving.forEach((node, token) -> rings.put(node, ring.takenOverBy(node, location(node), List.of(token))));
             leaving.forEach(node -> rings.put(node, ring.without(node)));
-            known = Collections.unmodifiableSortedMap(rings);
-            futureRings = known;
+            cached = Collections.unmodifiableSortedMap(rings);
+            futureRings = cached;
         }
-        return known;
+        return cached;
     }
 
     /** Returns the ranges that a node replicates in one of the {@link #futureRings}, but not in the current ring. */
@@ -341,12 +343,12 @@ public final class RingView {
 
     /** {@return the ring without the leaving members} */
     public TokenRing ringAfterAllLeft() {
-        var known = remaining;
-        if (known == null) {
-            known = ring.without(leaving);
-            remaining = known;
+        var cached = remaining;
+        if (cached == null) {
+            cached = ring.without(leaving);
+            remaining = cached;
         }
-        return known;
+        return cached;
     }
 
     /** {@return an unmodifiable map from each bootstrapping node to its location} */
@@ -359,9 +361,9 @@ public final class RingView {
     }
 
     PendingRanges cached(ReplicationStrategy strategy) {
-        var known = pending.get(strategy);
-        return known != null
-                ? known
+        var cached = pending.get(strategy);
+        return cached != null
+                ? cached
                 : pending.computeIfAbsent(strategy, replication -> PendingRanges.compute(this, replication));
     }
 

@@ -78,7 +78,7 @@ final class RingViewBuilder {
             members.addAll(newMembers);
             ring = TokenRing.of(ring.partitioner(), members);
         } else {
-            newMembers.forEach(one -> ring = ring.with(one.node(), one.location(), one.tokens()));
+            newMembers.forEach(member -> ring = ring.with(member.node(), member.location(), member.tokens()));
         }
     }
 

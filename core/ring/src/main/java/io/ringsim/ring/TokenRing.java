@@ -69,16 +69,16 @@ public final class TokenRing {
      */
     public static TokenRing of(Partitioner partitioner, Collection<Member> members) {
         var sorted = members.stream().sorted(Comparator.comparing(Member::node)).toList();
-        var all = new ArrayList<Token>();
+        var allTokens = new ArrayList<Token>();
         for (int index = 0; index < sorted.size(); index++) {
             var member = sorted.get(index);
             if (index > 0 && sorted.get(index - 1).node().equals(member.node())) {
                 throw new IllegalArgumentException(member.node() + " is in the ring twice");
             }
             requireTokens(partitioner, member.node(), member.tokens());
-            all.addAll(member.tokens());
+            allTokens.addAll(member.tokens());
         }
-        var tokens = SortedTokens.of(partitioner, all);
+        var tokens = SortedTokens.of(partitioner, allTokens);
         var owners = new int[tokens.size()];
         Arrays.fill(owners, -1);
         for (int index = 0; index < sorted.size(); index++) {
@@ -137,11 +137,11 @@ public final class TokenRing {
         int index = -indexOf(node) - 1;
         var at = new int[added.length];
         for (int i = 0; i < at.length; i++) {
-            int found = tokens.find(added[i]);
-            if (found >= 0) {
-                throw claimedTwice(added[i], nodes.get(owners[found]), node);
+            int position = tokens.find(added[i]);
+            if (position >= 0) {
+                throw claimedTwice(added[i], nodes.get(owners[position]), node);
             }
-            at[i] = -found - 1;
+            at[i] = -position - 1;
         }
         var allNodes = new ArrayList<>(nodes);
         allNodes.add(index, node);
@@ -249,10 +249,11 @@ public final class TokenRing {
 
     /** Returns whether the node is a member with exactly this location and these tokens. */
     boolean has(NodeId node, Location location, List<Token> owned) {
-        var own = tokensOf(node);
-        return !own.isEmpty()
+        var currentTokens = tokensOf(node);
+        return !currentTokens.isEmpty()
                 && location(node).equals(location)
-                && (own.equals(owned) || own.equals(owned.stream().sorted().toList()));
+                && (currentTokens.equals(owned)
+                        || currentTokens.equals(owned.stream().sorted().toList()));
     }
 
     /**
@@ -343,8 +344,8 @@ public final class TokenRing {
         if (owners.length == 0) {
             throw new IllegalStateException("the ring is empty");
         }
-        int found = tokens.find(token);
-        int position = found >= 0 ? found : -found - 1;
+        int index = tokens.find(token);
+        int position = index >= 0 ? index : -index - 1;
         return position == owners.length ? 0 : position;
     }
 
@@ -356,8 +357,8 @@ public final class TokenRing {
     @Nullable
     @API(status = API.Status.INTERNAL)
     public NodeId holder(Token token) {
-        int found = tokens.find(token);
-        return found >= 0 ? nodes.get(owners[found]) : null;
+        int position = tokens.find(token);
+        return position >= 0 ? nodes.get(owners[position]) : null;
     }
 
     /** {@return the number of tokens in the ring} */
@@ -381,17 +382,17 @@ public final class TokenRing {
 
     /** Returns the ascending positions of a node's tokens, or none if the index is negative. The array is shared. */
     int[] positionsOf(int index) {
-        var all = positionsByOwner;
-        if (all == null) {
+        var cached = positionsByOwner;
+        if (cached == null) {
             var counts = new int[nodes.size()];
             Arrays.stream(owners).forEach(owner -> counts[owner]++);
-            all = Arrays.stream(counts).mapToObj(int[]::new).toArray(int[][]::new);
+            cached = Arrays.stream(counts).mapToObj(int[]::new).toArray(int[][]::new);
             for (int position = owners.length - 1; position >= 0; position--) {
-                all[owners[position]][--counts[owners[position]]] = position;
+                cached[owners[position]][--counts[owners[position]]] = position;
             }
-            positionsByOwner = all;
+            positionsByOwner = cached;
         }
-        return index < 0 ? new int[0] : all[index];
+        return index < 0 ? new int[0] : cached[index];
     }
 
     /** Returns the members that a sorted list lacks. Computed once per instance of the list, which many nodes share. */

@@ -101,9 +101,9 @@ public record Schema(String configured, List<Entry> entries) {
     public Schema with(Definition definition) {
         var last = entry(definition.name());
         int version = last.map(Entry::version).orElse(0) + 1;
-        var known = last.flatMap(Entry::definition);
+        var previous = last.flatMap(Entry::definition);
         var next = definition instanceof TableDefinition table
-                ? known.<Definition>map(before -> table.replacing((TableDefinition) before))
+                ? previous.<Definition>map(before -> table.replacing((TableDefinition) before))
                         .orElse(table.createdBy(version))
                 : definition;
         return with(List.of(new Entry(next.name(), version, Optional.of(next))));
@@ -258,7 +258,7 @@ public record Schema(String configured, List<Entry> entries) {
      */
     public List<Described> described(String kind, String keyspace) {
         return all(Described.class).stream()
-                .filter(each -> each.kind().equals(kind) && each.keyspace().equals(keyspace))
+                .filter(entry -> entry.kind().equals(kind) && entry.keyspace().equals(keyspace))
                 .toList();
     }
 

@@ -76,13 +76,14 @@ public record TableDefinition(
 
     /** Returns a copy whose ids include the tag, if the incarnation is new. A truncated table keeps its CQL id. */
     TableDefinition tagged(int tag) {
-        var own = incarnation();
-        if (own.tag() != 0 || metadata.id().isInitial()) {
+        var current = incarnation();
+        if (current.tag() != 0 || metadata.id().isInitial()) {
             return this;
         }
-        var uuid =
-                own.truncations() > 0 ? id : UUID.nameUUIDFromBytes((id + " " + tag).getBytes(StandardCharsets.UTF_8));
-        return identifiedBy(uuid, new TableId.Incarnation(own.created(), own.truncations(), tag));
+        var uuid = current.truncations() > 0
+                ? id
+                : UUID.nameUUIDFromBytes((id + " " + tag).getBytes(StandardCharsets.UTF_8));
+        return identifiedBy(uuid, new TableId.Incarnation(current.created(), current.truncations(), tag));
     }
 
     TableId.Incarnation incarnation() {

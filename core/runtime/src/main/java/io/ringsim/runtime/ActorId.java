@@ -28,9 +28,9 @@ final class ActorId {
      * the actor's mailbox. An actor on another dispatcher gets an ID only when it becomes a parent.
      */
     static ActorId of(Cell actor) {
-        if (actor instanceof VirtualActorCell own) {
-            own.id = own.id == null ? next(actor) : own.id;
-            return own.id;
+        if (actor instanceof VirtualActorCell virtualCell) {
+            virtualCell.id = virtualCell.id == null ? next(actor) : virtualCell.id;
+            return virtualCell.id;
         }
         return scheduler(actor).world().stateOf(actor, () -> next(actor));
     }

@@ -106,8 +106,8 @@ record ActorState(ActorCell actor, Object object, String field, boolean isDirect
             var type = next.object.getClass();
             boolean isCode = isApplication(type.getName())
                     && (next.distance < 0 || (!type.isHidden() && code.contains(type.getName())));
-            for (var own = type; isCode && isApplication(own.getName()); own = own.getSuperclass()) {
-                code.add(sourceClass(own.getName()));
+            if (isCode) {
+                addApplicationClasses(type, code);
             }
             if (isCode && isActor(next.object)) {
                 isWrittenByActorClass |= type.getName().equals(writer);
@@ -127,6 +127,13 @@ record ActorState(ActorCell actor, Object object, String field, boolean isDirect
             }
         }
         return null;
+    }
+
+    /** Adds the source classes of a type and of its superclasses, as far as they are application code. */
+    private static void addApplicationClasses(Class<?> type, Collection<String> code) {
+        for (var ancestor = type; isApplication(ancestor.getName()); ancestor = ancestor.getSuperclass()) {
+            code.add(sourceClass(ancestor.getName()));
+        }
     }
 
     /** Returns whether a field of the actor holds a lambda that the named class declares. */
@@ -177,7 +184,7 @@ record ActorState(ActorCell actor, Object object, String field, boolean isDirect
         if (object instanceof Map<?, ?> map && isUnsafeCollection(map)) {
             return map.values();
         }
-        return object instanceof Collection<?> all && isUnsafeCollection(all) ? all : List.of();
+        return object instanceof Collection<?> collection && isUnsafeCollection(collection) ? collection : List.of();
     }
 
     static @Nullable Object value(Field field, Object object) {

@@ -63,7 +63,10 @@ final class BusyPeriod {
         static Weight of(@Nullable Turn turn, boolean isAlone) {
             var envelope = turn == null ? null : turn.nextMessage();
             if (envelope == null) {
-                return turn == null || turn.cell() == null ? TASK : isAlone ? RESPAWN : MESSAGE;
+                if (turn == null || turn.cell() == null) {
+                    return TASK;
+                }
+                return isAlone ? RESPAWN : MESSAGE;
             }
             var type = envelope.message().getClass().getName();
             if (!type.startsWith(STREAMS)) {
@@ -180,11 +183,11 @@ final class BusyPeriod {
     private void name(@Nullable Turn turn) {
         var envelope = turn == null ? null : turn.nextMessage();
         var subject = turn == null ? "a timer or event without a delay" : subject(turn);
-        var known = spinners.getOrDefault(subject, new Spinner("", 0));
-        var message = envelope == null || !known.message.isEmpty()
-                ? known.message
+        var spinner = spinners.getOrDefault(subject, new Spinner("", 0));
+        var message = envelope == null || !spinner.message.isEmpty()
+                ? spinner.message
                 : " receives " + MessageText.of(envelope.message());
-        spinners.put(subject, new Spinner(message, known.steps + 1));
+        spinners.put(subject, new Spinner(message, spinner.steps + 1));
         if (++named < NAMED_STEPS) {
             return;
         }
@@ -210,9 +213,10 @@ final class BusyPeriod {
 
     private String report() {
         var busiest = spinners.entrySet().stream()
-                .sorted((one, other) -> Integer.compare(other.getValue().steps, one.getValue().steps))
+                .sorted((first, other) -> Integer.compare(other.getValue().steps, first.getValue().steps))
                 .limit(NAMES)
-                .map(one -> "\n  " + one.getKey() + one.getValue().message + " (" + one.getValue().steps + " steps)")
+                .map(entry ->
+                        "\n  " + entry.getKey() + entry.getValue().message + " (" + entry.getValue().steps + " steps)")
                 .collect(Collectors.joining());
         return "livelock: the simulation has run " + (world.loop.steps() - firstStep) + " steps since "
                 + DurationText.of(Duration.ofNanos(start)) + " of virtual time without becoming idle. In the last "

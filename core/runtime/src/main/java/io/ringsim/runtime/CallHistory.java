@@ -210,9 +210,9 @@ public final class CallHistory<C, R extends @Nullable Object> {
      *     reaches its {@linkplain #stateLimit(int) limit}; or if the model throws an exception or rejects a call or result
      */
     public void assertLinearizable() {
-        var found = check();
-        if (found.isPresent()) {
-            throw world.conditions.fail(found.get());
+        var violation = check();
+        if (violation.isPresent()) {
+            throw world.conditions.fail(violation.get());
         }
     }
 

@@ -19,17 +19,20 @@ record Callback(StackFrame entry, String writer, boolean isRunByFuture) {
                 .walk(stack -> stack.dropWhile(frame -> !ActorState.isApplication(frame.getClassName()))
                         .limit(MAX_FRAMES)
                         .toList());
-        var own = frames.stream()
+        var applicationFrames = frames.stream()
                 .takeWhile(frame -> ActorState.isApplication(frame.getClassName()))
                 .toList();
         boolean isRunByFuture = frames.stream()
-                .skip(own.size())
+                .skip(applicationFrames.size())
                 .map(StackFrame::getClassName)
                 .anyMatch(name -> name.startsWith("java.util.concurrent.CompletableFuture")
                         || name.startsWith("scala.concurrent.impl."));
-        return own.isEmpty()
+        return applicationFrames.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Callback(own.get(own.size() - 1), own.get(0).getClassName(), isRunByFuture));
+                : Optional.of(new Callback(
+                        applicationFrames.get(applicationFrames.size() - 1),
+                        applicationFrames.get(0).getClassName(),
+                        isRunByFuture));
     }
 
     String place() {

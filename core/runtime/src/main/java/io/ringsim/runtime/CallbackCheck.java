@@ -102,18 +102,15 @@ final class CallbackCheck {
 
     void write(Object written, Object part, String site) {
         var target = backing(written);
-        var known = shared.get(target);
-        if (known != null && known.state.actor() == world.loop.actor()) {
+        var tracked = shared.get(target);
+        if (tracked != null && tracked.state.actor() == world.loop.actor()) {
             access(target, part, false);
             return;
         }
-        if (isLocked()
-                || (part.equals("")
-                        ? !ActorState.isUnsafeCollection(target) && !ActorState.isMapView(target)
-                        : ActorState.isVolatile(target, part))) {
+        if (isLocked() || isThreadSafe(target, part)) {
             return;
         }
-        if (known != null && addsNothing(known, part)) {
+        if (tracked != null && addsNothing(tracked, part)) {
             return;
         }
         var callback = Callback.current()
@@ -122,8 +119,8 @@ final class CallbackCheck {
         if (callback == null) {
             return;
         }
-        var state = known != null
-                ? known.state
+        var state = tracked != null
+                ? tracked.state
                 : ActorState.find(world, target, callback).orElse(null);
         var thread = VirtualDispatcher.confining(world.loop);
         if (state == null
@@ -140,14 +137,7 @@ final class CallbackCheck {
         var variable = shared.computeIfAbsent(target, first -> new Shared(state, new LinkedHashMap<>()))
                 .variables
                 .computeIfAbsent(part, first -> new Variable());
-        var writer = running();
-        long ordered = writer instanceof Turn ? acquiredAt.getOrDefault(writer, 0L) : now;
-        boolean isSameThread = variable.writer == writer || (thread != null && variable.thread == thread);
-        variable.hasRace |= variable.usedByActorAt > ordered || (!isSameThread && variable.writtenAt > ordered);
-        variable.writer = writer;
-        variable.thread = thread;
-        variable.writtenAt = ++now;
-        variable.place = callback.place();
+        recordWrite(variable, thread, callback);
         if (ActorState.isActor(target)) {
             variable.isRead = true;
             // An actor in mid-turn may be waiting for this task.
@@ -157,10 +147,29 @@ final class CallbackCheck {
         judge(state, target, part, variable);
     }
 
+    /** Returns whether a write is safe without a lock. An empty part stands for the content of a collection. */
+    private static boolean isThreadSafe(Object target, Object part) {
+        return part.equals("")
+                ? !ActorState.isUnsafeCollection(target) && !ActorState.isMapView(target)
+                : ActorState.isVolatile(target, part);
+    }
+
+    /** Records the running code as the last writer, and notes a race if an earlier access is not ordered before it. */
+    private void recordWrite(Variable variable, @Nullable VirtualDispatcher thread, Callback callback) {
+        var writer = running();
+        long ordered = writer instanceof Turn ? acquiredAt.getOrDefault(writer, 0L) : now;
+        boolean isSameThread = variable.writer == writer || (thread != null && variable.thread == thread);
+        variable.hasRace |= variable.usedByActorAt > ordered || (!isSameThread && variable.writtenAt > ordered);
+        variable.writer = writer;
+        variable.thread = thread;
+        variable.writtenAt = ++now;
+        variable.place = callback.place();
+    }
+
     /** Returns whether the running task repeats its last write, or the object has too many variables to track. */
-    private boolean addsNothing(Shared known, Object part) {
-        var variable = known.variables.get(part);
-        return variable == null ? known.variables.size() >= MAX_VARIABLES : variable.writer == world.loop.turn();
+    private boolean addsNothing(Shared tracked, Object part) {
+        var variable = tracked.variables.get(part);
+        return variable == null ? tracked.variables.size() >= MAX_VARIABLES : variable.writer == world.loop.turn();
     }
 
     void read(Object target, Object part) {
@@ -174,12 +183,12 @@ final class CallbackCheck {
     }
 
     private void access(Object target, Object part, boolean isRead) {
-        var known = shared.get(target);
-        var variable = known == null ? null : known.variables.get(part);
-        if (known == null || variable == null) {
+        var tracked = shared.get(target);
+        var variable = tracked == null ? null : tracked.variables.get(part);
+        if (tracked == null || variable == null) {
             return;
         }
-        var actor = known.state.actor();
+        var actor = tracked.state.actor();
         if (actor == world.loop.actor()) {
             variable.hasRace |= variable.writtenAt > acquiredAt.getOrDefault(actor, 0L)
                     && variable.writtenAt > releasedAt.getOrDefault(variable.writer, 0L)
@@ -189,8 +198,8 @@ final class CallbackCheck {
         } else {
             variable.isReadByTask |= isInTask();
         }
-        variable.isRead |= variable.isReadByTask && (known.state.isDirect() || variable.usedByActorAt >= 0);
-        judge(known.state, target, part, variable);
+        variable.isRead |= variable.isReadByTask && (tracked.state.isDirect() || variable.usedByActorAt >= 0);
+        judge(tracked.state, target, part, variable);
     }
 
     private void judge(ActorState state, Object target, Object part, Variable variable) {

@@ -243,8 +243,8 @@ public final class CollectionHooks {
 
     public static <T, K, V> Collector<T, ?, Map<K, V>> toUnmodifiableMap(
             Function<? super T, ? extends K> key, Function<? super T, ? extends V> value) {
-        return toUnmodifiableMap(key, value, (one, other) -> {
-            throw new IllegalStateException("duplicate key with the values " + one + " and " + other);
+        return toUnmodifiableMap(key, value, (first, other) -> {
+            throw new IllegalStateException("duplicate key with the values " + first + " and " + other);
         });
     }
 

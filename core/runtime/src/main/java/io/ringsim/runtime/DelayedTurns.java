@@ -257,19 +257,22 @@ final class DelayedTurns implements ReadyTurns {
     }
 
     private Party partyOf(ActorCell actor) {
-        if (!(actor instanceof VirtualActorCell own)) {
+        if (!(actor instanceof VirtualActorCell virtualCell)) {
             return otherActors.computeIfAbsent(actor, cell -> Party.of(cell, world));
         }
-        if (own.party == null) {
-            own.party = Party.of(own, world);
+        if (virtualCell.party == null) {
+            virtualCell.party = Party.of(virtualCell, world);
         }
-        return own.party;
+        return virtualCell.party;
     }
 
     /** Tells a task, the start of an actor, and other system messages such as a stop, apart. */
     private static long kindWithoutMessage(Queued next) {
         var cell = next.turn.cell();
-        return cell == null ? next.work : cell.actor() == null ? Jitter.START : 2;
+        if (cell == null) {
+            return next.work;
+        }
+        return cell.actor() == null ? Jitter.START : 2;
     }
 
     /** Returns a hash of the message's class, or of its name if it is an enum constant or a word. */

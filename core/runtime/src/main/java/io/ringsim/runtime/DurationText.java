@@ -33,9 +33,20 @@ public final class DurationText {
         if (nanos == 0) {
             return large.isEmpty() ? "0s" : large;
         }
-        int scale = !large.isEmpty() || nanos >= 1_000_000_000 ? 9 : nanos >= 1_000_000 ? 6 : nanos >= 1_000 ? 3 : 0;
+        int scale = large.isEmpty() ? scaleOf(nanos) : 9;
         return large
                 + BigDecimal.valueOf(nanos, scale).stripTrailingZeros().toPlainString()
                 + List.of("ns", "us", "ms", "s").get(scale / 3);
+    }
+
+    /** Returns the power of ten of the largest unit, up to seconds, that the nanoseconds fill. */
+    private static int scaleOf(long nanos) {
+        if (nanos >= 1_000_000_000) {
+            return 9;
+        }
+        if (nanos >= 1_000_000) {
+            return 6;
+        }
+        return nanos >= 1_000 ? 3 : 0;
     }
 }

@@ -456,8 +456,8 @@ final class FaultSchedule {
         if (isPowerLoss && hasDisk(first) && choices.withProbability(OUTAGE_PROBABILITY)) {
             for (var other : targets) {
                 if (other != first && hasDisk(other)) {
-                    var own = choices.fork(other.name());
-                    crash(other, true, duration(RandomFault.CRASH, own), own);
+                    var processChoices = choices.fork(other.name());
+                    crash(other, true, duration(RandomFault.CRASH, processChoices), processChoices);
                 }
             }
         }

@@ -46,12 +46,16 @@ public final class FileHooks {
 
     /** Notes a call that opens a file with the given options, or with the mode of a {@code RandomAccessFile}. */
     public static void opens(@Nullable Object file, @Nullable Object options) {
-        boolean isWritable = options instanceof Object[] array
-                ? VirtualFileChannel.isWritable(List.of(array))
-                : options instanceof Collection<?> set ? VirtualFileChannel.isWritable(set) : !"r".equals(options);
-        if (isWritable) {
+        if (isWritable(options)) {
             writes(file);
         }
+    }
+
+    private static boolean isWritable(@Nullable Object options) {
+        if (options instanceof Object[] array) {
+            return VirtualFileChannel.isWritable(List.of(array));
+        }
+        return options instanceof Collection<?> set ? VirtualFileChannel.isWritable(set) : !"r".equals(options);
     }
 
     /** Notes a call that copies or moves a source to a target. */

@@ -90,7 +90,9 @@ record HistoryReport<S, C>(HistoryPartition<S, C> partition, Optional<Object> ke
             return "";
         }
         var sentence = "\nFor " + call + ", the model allows " + list(allowed, " or ") + ".";
-        var types = allowed.stream().flatMap(one -> type(one).stream()).toList();
+        var types = allowed.stream()
+                .flatMap(allowedValue -> type(allowedValue).stream())
+                .toList();
         var actual = type(call.result());
         if (actual.isPresent() && !types.isEmpty() && !types.contains(actual.get())) {
             return sentence + " The recorded value is of type " + actual.get() + ", and the model's of type "
@@ -105,8 +107,8 @@ record HistoryReport<S, C>(HistoryPartition<S, C> partition, Optional<Object> ke
     /** Returns the type of a result's value, if values of other types cannot be equal to that value. */
     private static Optional<String> type(@Nullable Object result) {
         Optional<?> value = result instanceof Optional<?> optional ? optional : Optional.ofNullable(result);
-        return value.filter(one -> !(one instanceof Collection || one instanceof Map))
-                .map(one -> one.getClass().getSimpleName());
+        return value.filter(content -> !(content instanceof Collection || content instanceof Map))
+                .map(content -> content.getClass().getSimpleName());
     }
 
     private String failedCalls() {
@@ -165,7 +167,7 @@ record HistoryReport<S, C>(HistoryPartition<S, C> partition, Optional<Object> ke
     }
 
     private String onKey() {
-        return key.map(one -> " on key " + text(one)).orElse("");
+        return key.map(presentKey -> " on key " + text(presentKey)).orElse("");
     }
 
     /** Abbreviates a long value in the middle, because logs and queues differ at their ends. */
@@ -188,10 +190,10 @@ record HistoryReport<S, C>(HistoryPartition<S, C> partition, Optional<Object> ke
     }
 
     private static String list(Collection<?> values, String conjunction) {
-        var more = values.size() > MAX_LISTED ? conjunction + (values.size() - MAX_LISTED) + " more" : "";
+        var omittedSuffix = values.size() > MAX_LISTED ? conjunction + (values.size() - MAX_LISTED) + " more" : "";
         return values.stream()
                 .limit(MAX_LISTED)
                 .map(HistoryReport::text)
-                .collect(Collectors.joining(conjunction, "", more));
+                .collect(Collectors.joining(conjunction, "", omittedSuffix));
     }
 }

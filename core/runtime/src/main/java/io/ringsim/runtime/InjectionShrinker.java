@@ -56,8 +56,9 @@ final class InjectionShrinker {
         var current = kept();
         var kinds = kept.stream().map(Injection::kind).distinct().sorted().toList();
         var fewerKinds = Sublists.of(kinds).stream()
-                .map(left ->
-                        kept.stream().filter(one -> left.contains(one.kind())).toList());
+                .map(left -> kept.stream()
+                        .filter(injection -> left.contains(injection.kind()))
+                        .toList());
         var promising = Stream.concat(fewerKinds, Sublists.of(kept).stream())
                 .map(InjectionShrinker::ids)
                 .filter(ids ->

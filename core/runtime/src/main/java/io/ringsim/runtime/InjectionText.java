@@ -23,12 +23,14 @@ final class InjectionText {
         }
         var groups = new ArrayList<String>();
         for (var kind : Kind.values()) {
-            var group = injections.stream().filter(one -> one.kind() == kind).toList();
+            var group = injections.stream()
+                    .filter(injection -> injection.kind() == kind)
+                    .toList();
             if (!group.isEmpty()) {
                 groups.add(count(kind, group.size()) + ": "
                         + group.stream()
                                 .limit(MAX_LISTED)
-                                .map(one -> item(one, names))
+                                .map(injection -> item(injection, names))
                                 .collect(joining("; "))
                         + (group.size() > MAX_LISTED ? "; and " + (group.size() - MAX_LISTED) + " more" : ""));
             }
@@ -40,7 +42,7 @@ final class InjectionText {
     /** Describes the lengths of the pauses among the injections, of which there is at least one. */
     static String pauses(List<Injection> injections) {
         var lengths = injections.stream()
-                .filter(one -> one.kind() == Kind.PAUSE)
+                .filter(injection -> injection.kind() == Kind.PAUSE)
                 .map(Injection::duration)
                 .sorted()
                 .map(InjectionText::length)

@@ -97,16 +97,15 @@ final class Jitter {
         var timer = timers.newest();
         // The request of an ask races with its sender's timer, and the reply with its recipient's.
         boolean racesTimer = timer != null && (timer.owner == sender || timer.owner == party);
-        int pending = timer == null ? 0 : racesTimer ? 1 : 2;
+        int pending = 0;
+        if (timer != null) {
+            pending = racesTimer ? 1 : 2;
+        }
         var site = visit(party, 31 * (31 * sender.id.role + work) + pending);
         var random = Randomness.of(site.visit());
         long brief = isDelayed(site, random) ? logUniform(random, MIN_MAGNITUDE, magnitude) : 0;
         if (party.mayPause()) {
-            boolean isChosen =
-                    random.withProbability(site.visitsInWait == 1 ? FIRST_VISIT : LATER_VISITS / site.visitsInWait)
-                            && Randomness.of(site.key).withProbability(racesTimer ? 2 * pausedShare : pausedShare);
-            long chosen =
-                    isChosen ? pause(random, budget.room() / (site.visitsInWait == 1 ? 1 : REPEATS_PER_BUDGET)) : 0;
+            long chosen = choosePause(site, random, racesTimer);
             var ofStart = isStart && work != START ? admitPause(party, countTurn(party, START), 0) : null;
             long number = countTurn(party, work);
             var pause = ofStart != null ? ofStart : admitPause(party, number, chosen);
@@ -115,6 +114,17 @@ final class Jitter {
             }
         }
         return brief == 0 ? null : shortDelay(party, brief);
+    }
+
+    /** Returns the length of a random pause at this visit of the site in nanoseconds, or 0 for no pause. */
+    private long choosePause(Site site, Randomness random, boolean racesTimer) {
+        boolean isFirstVisit = site.visitsInWait == 1;
+        boolean isChosen = random.withProbability(isFirstVisit ? FIRST_VISIT : LATER_VISITS / site.visitsInWait)
+                && Randomness.of(site.key).withProbability(racesTimer ? 2 * pausedShare : pausedShare);
+        if (!isChosen) {
+            return 0;
+        }
+        return pause(random, budget.room() / (isFirstVisit ? 1 : REPEATS_PER_BUDGET));
     }
 
     /** Counts a turn, and returns a number that identifies it as this party's nth turn with this kind of work. */
@@ -140,7 +150,10 @@ final class Jitter {
     Delay timerDelay(Party owner, boolean isPeriodic) {
         var site = visit(owner, 0);
         var random = Randomness.of(site.visit());
-        return isDelayed(site, random) ? shortDelay(owner, isPeriodic ? 0 : random.nextLong(TIMER_STEP)) : null;
+        if (!isDelayed(site, random)) {
+            return null;
+        }
+        return shortDelay(owner, isPeriodic ? 0 : random.nextLong(TIMER_STEP));
     }
 
     /** Returns whether a new task starts, or a message is processed, before the running code continues. */
@@ -194,7 +207,10 @@ final class Jitter {
         int rounds = random.nextInt(5);
         var timer = random.nextBoolean() ? reachable.get(reachable.size() - 1) : random.pick(reachable);
         long due = Math.min(most, timer.due - now + rounds * Math.min(most, timer.event.interval()));
-        return endsAfter ? Math.min(room, due + off + (delayedShare > 0 ? TIMER_STEP : 0)) : due - off;
+        if (!endsAfter) {
+            return due - off;
+        }
+        return Math.min(room, due + off + (delayedShare > 0 ? TIMER_STEP : 0));
     }
 
     /** Returns a random value between 2^least and 2^most, with each power of two equally likely. */

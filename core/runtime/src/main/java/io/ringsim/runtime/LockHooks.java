@@ -99,8 +99,8 @@ public final class LockHooks {
 
     /** Returns whether the lock is free. Locks other than {@code ReentrantLock} are probed with {@code tryLock}. */
     private static boolean isFree(Lock lock) {
-        if (lock instanceof ReentrantLock known) {
-            return !known.isLocked();
+        if (lock instanceof ReentrantLock reentrantLock) {
+            return !reentrantLock.isLocked();
         }
         boolean isFree = lock.tryLock();
         if (isFree) {

@@ -75,13 +75,13 @@ record MessageLine(
     private static BitSet notable(List<MessageLine> lines) {
         var shown = new BitSet();
         for (var mark : Mark.values()) {
-            var all = IntStream.range(0, lines.size())
+            var markedIndexes = IntStream.range(0, lines.size())
                     .filter(i -> mark.isNotable() && lines.get(i).message.mark() == mark)
                     .toArray();
             int before = mark.isException() ? 1 : 0;
-            for (int i = 0; i < all.length; i++) {
-                if (i < NOTABLE || i >= all.length - NOTABLE) {
-                    shown.set(Math.max(0, all[i] - before), all[i] + 1);
+            for (int i = 0; i < markedIndexes.length; i++) {
+                if (i < NOTABLE || i >= markedIndexes.length - NOTABLE) {
+                    shown.set(Math.max(0, markedIndexes[i] - before), markedIndexes[i] + 1);
                 }
             }
         }
@@ -105,10 +105,10 @@ record MessageLine(
         return !omitted.isEmpty();
     }
 
-    private static boolean isLike(Message one, Message other) {
-        return one.from().equals(other.from())
-                && one.to().equals(other.to())
-                && one.content().equals(other.content());
+    private static boolean isLike(Message first, Message other) {
+        return first.from().equals(other.from())
+                && first.to().equals(other.to())
+                && first.content().equals(other.content());
     }
 
     /** Returns the virtual time of receipt in seconds. */
@@ -122,9 +122,10 @@ record MessageLine(
 
     String remark() {
         var late = message.received().minus(message.sent());
-        var waited = late.compareTo(message.mark() == Mark.TASK ? Duration.ZERO : MIN_REPORTED_DELAY) > 0
-                ? (message.mark() == Mark.TASK ? "submitted " : "sent ") + InjectionText.length(late) + " earlier"
-                : "";
+        boolean isTask = message.mark() == Mark.TASK;
+        boolean isLate = late.compareTo(isTask ? Duration.ZERO : MIN_REPORTED_DELAY) > 0;
+        var verb = isTask ? "submitted " : "sent ";
+        var waited = isLate ? verb + InjectionText.length(late) + " earlier" : "";
         var mark = switch (message.mark()) {
             case NONE, END, FAULT, TASK, CALL, NOTE, INTERNAL -> "";
             case SUPERVISED, DROPPED, UNHANDLED -> message.mark().name();
@@ -134,7 +135,8 @@ record MessageLine(
             case DEAD_LETTER -> "DEAD LETTER";
             case FAILURE -> "FAILED";
         };
-        var several = times > 1 ? times + (varies ? " similar" : " times") + " until " + seconds(until) : "";
+        var repetition = varies ? " similar" : " times";
+        var several = times > 1 ? times + repetition + " until " + seconds(until) : "";
         return String.join(
                 ", ",
                 List.of(mark, message.remark(), waited, several).stream()

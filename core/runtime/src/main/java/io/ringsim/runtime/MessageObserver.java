@@ -281,11 +281,11 @@ final class MessageObserver {
     /** Wraps the adapter of an ask or a piped future, so that the entry shows the message that the actor handles. */
     private <U, T> AdaptMessage<U, T> recordingAdapter(AdaptMessage<U, T> reply, Message entry) {
         return new AdaptMessage<>(reply.message(), value -> {
-            T own = reply.adapter().apply(value);
+            T adapted = reply.adapter().apply(value);
             lastReceived = new Message(
-                    entry.sent(), entry.received(), entry.from(), entry.to(), recorder.text(own), entry.mark());
+                    entry.sent(), entry.received(), entry.from(), entry.to(), recorder.text(adapted), entry.mark());
             recorder.replace(entry, lastReceived);
-            return own;
+            return adapted;
         });
     }
 
@@ -338,11 +338,7 @@ final class MessageObserver {
         }
         var recipient = letter.recipient() == null ? "/deadLetters" : ActorNames.of(letter.recipient(), process);
         var to = recipient.endsWith("/deadLetters") || recipient.contains("/temp/") ? ActorNames.NOBODY : recipient;
-        boolean wasReceived = to.equals(actor()) || actor().endsWith("/system/eventstream");
-        var queued = wasReceived ? payloads.get(MessageText.payload(message)) : null;
-        var outbound =
-                remote == null || letter.recipient() == null ? null : remote.dropped(letter.recipient(), message);
-        var sent = outbound != null ? outbound : queued != null ? queued : originOf(message);
+        var sent = originOfUndelivered(letter, to, message);
         if (message instanceof Product input
                 && input.productPrefix().equals("AsyncInput")
                 && ActorNames.isStream(to)
@@ -356,9 +352,7 @@ final class MessageObserver {
             withdrawReply(message, recorder.now());
         }
         var content = recorder.text(message);
-        var mark = letter instanceof Dropped
-                ? Mark.DROPPED
-                : letter instanceof UnhandledMessage ? Mark.UNHANDLED : Mark.DEAD_LETTER;
+        var mark = markOf(letter);
         if (mark == Mark.UNHANDLED
                 && lastReceived != null
                 && lastReceived.to().equals(to)
@@ -374,6 +368,25 @@ final class MessageObserver {
                 content,
                 mark,
                 letter instanceof Dropped dropped ? recorder.text(dropped.reason()) : ""));
+    }
+
+    /** Returns when and by which actor an undelivered message was sent. Withdraws a remote message that is in flight. */
+    private Sent originOfUndelivered(AllDeadLetters letter, String to, Object message) {
+        boolean wasReceived = to.equals(actor()) || actor().endsWith("/system/eventstream");
+        var queued = wasReceived ? payloads.get(MessageText.payload(message)) : null;
+        var outbound =
+                remote == null || letter.recipient() == null ? null : remote.dropped(letter.recipient(), message);
+        if (outbound != null) {
+            return outbound;
+        }
+        return queued != null ? queued : originOf(message);
+    }
+
+    private static Mark markOf(AllDeadLetters letter) {
+        if (letter instanceof Dropped) {
+            return Mark.DROPPED;
+        }
+        return letter instanceof UnhandledMessage ? Mark.UNHANDLED : Mark.DEAD_LETTER;
     }
 
     // ---- waiting
@@ -404,9 +417,9 @@ final class MessageObserver {
         for (var actor : recipients) {
             var next = actor.mailbox().messageQueue() instanceof VirtualMailbox queue ? queue.nextMessage() : null;
             if (next != null && isShown(ActorNames.NOBODY, name(actor), next.message())) {
-                int more = actor.numberOfMessages() - 1;
+                int queuedBehind = actor.numberOfMessages() - 1;
                 waiting.add(display.display(name(actor)) + " has yet to process " + recorder.text(next.message())
-                        + (more > 0 ? " and " + more + " more" : ""));
+                        + (queuedBehind > 0 ? " and " + queuedBehind + " more" : ""));
             }
         }
         return waiting;
@@ -426,20 +439,23 @@ final class MessageObserver {
         } else if (message instanceof Recreate) {
             lifecycle(name(receiver), "restarts");
         } else if (message instanceof Failed failed && !(receiver.actor() instanceof VirtualSelectionHandler)) {
-            if (receiver.actor() instanceof ActorAdapter<?>) {
-                parentsOfFailed.put(failed.child(), receiver);
-            }
-            if (world.pendingErrors.isStoppedBySupervisor(failed.child())
-                    || PendingErrors.cause(failed.cause()) instanceof SimulatedThread.Unwind) {
-                return; // already recorded as supervised, or as a crash
-            }
-            boolean isHandled =
-                    VirtualDispatcher.supervises(receiver) || PendingErrors.isRestartRequest(failed.cause());
-            recorder.event(
-                    ActorNames.of(failed.child(), process),
-                    thrown(PendingErrors.cause(failed.cause())),
-                    isHandled ? Mark.SUPERVISED : Mark.FAILURE);
+            childFailed(receiver, failed, process);
         }
+    }
+
+    private void childFailed(ActorCell parent, Failed failed, String process) {
+        if (parent.actor() instanceof ActorAdapter<?>) {
+            parentsOfFailed.put(failed.child(), parent);
+        }
+        if (world.pendingErrors.isStoppedBySupervisor(failed.child())
+                || PendingErrors.cause(failed.cause()) instanceof SimulatedThread.Unwind) {
+            return; // already recorded as supervised, or as a crash
+        }
+        boolean isHandled = VirtualDispatcher.supervises(parent) || PendingErrors.isRestartRequest(failed.cause());
+        recorder.event(
+                ActorNames.of(failed.child(), process),
+                thrown(PendingErrors.cause(failed.cause())),
+                isHandled ? Mark.SUPERVISED : Mark.FAILURE);
     }
 
     private void lifecycle(String actor, String event) {

@@ -50,7 +50,7 @@ final class MessageText {
         if (text.contains("Actor[")) {
             text = REFERENCE
                     .matcher(ASK_REFERENCE.matcher(text).replaceAll(ActorNames.ASK))
-                    .replaceAll(found -> found.group(2).isEmpty() ? "$1" : "$2");
+                    .replaceAll(match -> match.group(2).isEmpty() ? "$1" : "$2");
         }
         if (text.contains("@")) {
             text = IDENTITY.matcher(LAMBDA.matcher(text).replaceAll("(function)"))
@@ -89,8 +89,8 @@ final class MessageText {
         if (message instanceof akka.actor.TimerSchedulerImpl.TimerMsg timer) {
             return timer(timer.owner(), timer.key(), timer.generation());
         }
-        if (message instanceof Enum<?> one && one.getDeclaringClass().getEnumConstants().length == 1) {
-            return one.getDeclaringClass().getSimpleName();
+        if (message instanceof Enum<?> constant && constant.getDeclaringClass().getEnumConstants().length == 1) {
+            return constant.getDeclaringClass().getSimpleName();
         }
         if (message instanceof Product product && message.getClass().getName().startsWith(PERSISTENCE)) {
             if (PERSISTENCE_WRAPPERS.contains(product.productPrefix())) {
@@ -104,9 +104,9 @@ final class MessageText {
     }
 
     private static String events(Object events) {
-        if (events instanceof scala.collection.Seq<?> all) {
+        if (events instanceof scala.collection.Seq<?> sequence) {
             var text = new StringJoiner(", ");
-            CollectionConverters.asJava(all).forEach(event -> text.add(of(event)));
+            CollectionConverters.asJava(sequence).forEach(event -> text.add(of(event)));
             return text.toString();
         }
         return of(events);

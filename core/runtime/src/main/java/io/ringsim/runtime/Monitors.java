@@ -26,9 +26,9 @@ final class Monitors {
         current.enters(monitor);
     }
 
-    private boolean isFreeFor(SimulatedThread one, Object monitor) {
+    private boolean isFreeFor(SimulatedThread thread, Object monitor) {
         var holder = held.get(monitor);
-        return holder == null || holder == one;
+        return holder == null || holder == thread;
     }
 
     void hold(Object monitor, SimulatedThread holder) {

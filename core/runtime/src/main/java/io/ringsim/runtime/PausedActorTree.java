@@ -27,7 +27,8 @@ final class PausedActorTree implements Runnable {
             return;
         }
         var cell = local.underlying();
-        if (cell instanceof VirtualActorCell own && own.mailbox().messageQueue() instanceof VirtualMailbox mailbox) {
+        if (cell instanceof VirtualActorCell virtualCell
+                && virtualCell.mailbox().messageQueue() instanceof VirtualMailbox mailbox) {
             mailboxes.add(new PausedMailbox(mailbox, mailbox.belongsTo(paused)));
         }
         CollectionConverters.asJava(cell.childrenRefs().children()).forEach(this::pauseSubtree);
@@ -36,7 +37,7 @@ final class PausedActorTree implements Runnable {
     /** Resumes the actors. Further calls have no effect. */
     @Override
     public void run() {
-        mailboxes.forEach(each -> each.mailbox().belongsTo(each.before()));
+        mailboxes.forEach(paused -> paused.mailbox().belongsTo(paused.before()));
         mailboxes.clear();
         paused.resume();
     }

@@ -47,11 +47,12 @@ final class PendingErrors {
      * Records a call from a thread outside the simulation. Returns an exception with that thread's stack trace, which
      * becomes the cause of the violation thrown to the driver thread.
      */
-    WorldViolationException externalCall(String what) {
-        var where = new WorldViolationException(
-                what + " was sent here, on thread \"" + Thread.currentThread().getName() + "\"");
+    WorldViolationException externalCall(String description) {
+        var where = new WorldViolationException(description + " was sent here, on thread \""
+                + Thread.currentThread().getName() + "\"");
         if (externalCalls.size() < MAX_STORED) {
-            externalCalls.add(new ExternalCall(what, Thread.currentThread().getName(), where));
+            externalCalls.add(
+                    new ExternalCall(description, Thread.currentThread().getName(), where));
         }
         hasErrors = true;
         return where;
@@ -61,8 +62,8 @@ final class PendingErrors {
      * Records a violation on a simulation thread, and returns it for the caller to throw. It is thrown again to the
      * driver thread, because Akka may swallow it.
      */
-    WorldViolationException violation(String what) {
-        var violation = new WorldViolationException(what);
+    WorldViolationException violation(String message) {
+        var violation = new WorldViolationException(message);
         violations.add(violation);
         hasErrors = true;
         return violation;

@@ -34,9 +34,9 @@ final class Processes {
     }
 
     private final World world;
-    private final List<Started<?>> all = new ArrayList<>();
+    private final List<Started<?>> systems = new ArrayList<>();
     private final Map<String, Integer> generations = new LinkedHashMap<>();
-    private final List<VirtualProcess> known = new ArrayList<>();
+    private final List<VirtualProcess> processes = new ArrayList<>();
     private final Map<String, VirtualDevice> devices = new LinkedHashMap<>();
     private int hosts;
 
@@ -55,7 +55,7 @@ final class Processes {
                 ? placement.setup
                 : placement.setup.withConfig(overrides.withFallback(placement.config));
         var system = world.starting(placement.process, () -> ActorSystem.create(guardian, name, setup));
-        all.add(new Started<>(system, placement.process, name, guardian, placement.config));
+        systems.add(new Started<>(system, placement.process, name, guardian, placement.config));
         world.faults.onStarted(system);
         return system;
     }
@@ -68,9 +68,9 @@ final class Processes {
 
         private Placement(VirtualProcess process, Config config, BootstrapSetup setup) {
             this.process = process;
-            this.config = WorldConfig.in(world, known.size(), config);
+            this.config = WorldConfig.in(world, processes.size(), config);
             this.setup = setup.withConfig(this.config);
-            known.add(process);
+            processes.add(process);
         }
 
         Config config() {
@@ -84,7 +84,7 @@ final class Processes {
         /** Starts an actor system that application code created inside the simulation. */
         ActorSystemImpl start(ActorSystemImpl system, Supplier<ActorSystemImpl> start) {
             world.starting(process, start);
-            all.add(new Started<>(Adapter.toTyped(system), process, system.name(), null, config));
+            systems.add(new Started<>(Adapter.toTyped(system), process, system.name(), null, config));
             world.faults.onStarted(Adapter.toTyped(system));
             return system;
         }
@@ -111,7 +111,7 @@ final class Processes {
     }
 
     List<VirtualSocketChannel> socketsOn(String host) {
-        return known.stream()
+        return processes.stream()
                 .filter(process -> process.host().equals(host))
                 .flatMap(process -> process.sockets().stream())
                 .toList();
@@ -119,7 +119,7 @@ final class Processes {
 
     /** Returns the process with the given number, which is stored in the configuration of its actor system. */
     VirtualProcess withNumber(int number) {
-        return known.get(number);
+        return processes.get(number);
     }
 
     <T> ActorSystem<T> restart(ActorSystem<T> system, Config overrides) {
@@ -137,7 +137,7 @@ final class Processes {
         world.recordFault(started.process.name(), "RESTARTS");
         var restarted = start(started.name, started.guardian, started.config, overrides);
         started.process.restartedAs(process(restarted));
-        all.remove(started);
+        systems.remove(started);
         return restarted;
     }
 
@@ -150,7 +150,7 @@ final class Processes {
     }
 
     ActorSystem<?> system(VirtualProcess process) {
-        return all.stream()
+        return systems.stream()
                 .filter(started -> started.process == process)
                 .findFirst()
                 .orElseThrow()
@@ -158,11 +158,11 @@ final class Processes {
     }
 
     boolean isRunning(VirtualProcess process) {
-        return all.stream().anyMatch(started -> started.process == process && started.isRunning());
+        return systems.stream().anyMatch(started -> started.process == process && started.isRunning());
     }
 
     boolean isRestartable(VirtualProcess process) {
-        return all.stream().anyMatch(started -> started.process == process && started.guardian != null);
+        return systems.stream().anyMatch(started -> started.process == process && started.guardian != null);
     }
 
     VirtualDevice open(VirtualProcess process, String name, Supplier<? extends VirtualDevice> factory) {
@@ -177,7 +177,7 @@ final class Processes {
 
     boolean crash(ActorSystem<?> system) {
         var process = find(system).process;
-        boolean isShared = all.stream()
+        boolean isShared = systems.stream()
                 .anyMatch(other -> other.isRunning()
                         && other.process != process
                         && other.process.host().equals(process.host()));
@@ -231,7 +231,7 @@ final class Processes {
 
     /** Clears the calling thread's thread-local references to the actor systems. */
     void clearThreadLocals() {
-        all.forEach(Processes::clearThreadLocals);
+        systems.forEach(Processes::clearThreadLocals);
     }
 
     private static void clearThreadLocals(Started<?> started) {
@@ -243,7 +243,7 @@ final class Processes {
     /** Returns the actor systems that have neither crashed nor terminated. */
     List<ActorSystem<?>> running() {
         var running = new ArrayList<ActorSystem<?>>();
-        for (var started : all) {
+        for (var started : systems) {
             if (started.isRunning()) {
                 running.add(started.system);
             }
@@ -255,7 +255,7 @@ final class Processes {
     @SuppressWarnings("unchecked")
     private <T> Started<T> find(ActorSystem<T> system) {
         var scheduler = VirtualScheduler.of(system);
-        for (var started : all) {
+        for (var started : systems) {
             if (scheduler != null && started.process == scheduler.process().current()) {
                 return (Started<T>) started;
             }

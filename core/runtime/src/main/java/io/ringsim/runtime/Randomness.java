@@ -51,8 +51,9 @@ public final class Randomness implements RandomGenerator {
                     .fork(name);
         }
         var process = scheduler.process();
-        var own = scheduler.world().randomness.fork(process.name());
-        return (process.generation() == 0 ? own : own.fork("life " + process.generation())).fork(name);
+        var processRandomness = scheduler.world().randomness.fork(process.name());
+        return (process.generation() == 0 ? processRandomness : processRandomness.fork("life " + process.generation()))
+                .fork(name);
     }
 
     /**

@@ -103,7 +103,8 @@ public final class Recorder implements Consumer<Trace.Event> {
         public String kind() {
             int details = content.indexOf('[');
             int others = content.indexOf('(');
-            int end = details < 0 ? others : others < 0 ? details : Math.min(details, others);
+            boolean hasBoth = details >= 0 && others >= 0;
+            int end = hasBoth ? Math.min(details, others) : Math.max(details, others);
             return end <= 0 ? content : content.substring(0, end);
         }
     }
@@ -184,19 +185,19 @@ public final class Recorder implements Consumer<Trace.Event> {
     /** Returns the messages with the names that another run gives to the same actors, which a counter may have changed. */
     List<Message> messagesAsIn(Recorder other) {
         var renamed = new LinkedHashMap<String, String>();
-        var known = new LinkedHashSet<>(other.actors.values());
-        actors.forEach(
-                (id, name) -> renamed.put(name, known.contains(name) ? name : other.actors.getOrDefault(id, name)));
+        var otherActorNames = new LinkedHashSet<>(other.actors.values());
+        actors.forEach((id, name) ->
+                renamed.put(name, otherActorNames.contains(name) ? name : other.actors.getOrDefault(id, name)));
         var elements = new LinkedHashMap<String, String>(); // for the references inside messages
-        renamed.forEach((name, own) -> elements.put(lastElement(name), lastElement(own)));
+        renamed.forEach((name, newName) -> elements.put(lastElement(name), lastElement(newName)));
         var names = other.names();
         return renamed(
                 listed(),
                 name -> names.display(renamed.getOrDefault(name, name)),
                 content -> PATH_ELEMENT
                         .matcher(content)
-                        .replaceAll(found ->
-                                Matcher.quoteReplacement(elements.getOrDefault(found.group(), found.group()))));
+                        .replaceAll(match ->
+                                Matcher.quoteReplacement(elements.getOrDefault(match.group(), match.group()))));
     }
 
     private static String lastElement(String name) {
@@ -279,8 +280,14 @@ public final class Recorder implements Consumer<Trace.Event> {
         }
     }
 
-    private static Message entry(Injection one) {
-        return new Message(one.at(), one.at(), one.target(), one.target(), InjectionText.event(one), Mark.FAULT);
+    private static Message entry(Injection injection) {
+        return new Message(
+                injection.at(),
+                injection.at(),
+                injection.target(),
+                injection.target(),
+                InjectionText.event(injection),
+                Mark.FAULT);
     }
 
     void named(ActorId actor, String name) {
@@ -289,8 +296,8 @@ public final class Recorder implements Consumer<Trace.Event> {
         }
     }
 
-    Message event(String subject, String what, Mark mark) {
-        return add(new Message(now(), now(), subject, subject, what, mark));
+    Message event(String subject, String description, Mark mark) {
+        return add(new Message(now(), now(), subject, subject, description, mark));
     }
 
     /** Formats a message. The accesses of its {@code toString} method are not part of the run. */
@@ -328,16 +335,19 @@ public final class Recorder implements Consumer<Trace.Event> {
 
     private void discardOlderHalf(Count count) {
         var retained = new EnumMap<Mark, Integer>(Mark.class);
-        var all = List.copyOf(messages);
+        var recorded = List.copyOf(messages);
         messages.clear();
         int older = MAX_MESSAGES / 2;
         int exemptions = MAX_MESSAGES / 2;
-        for (var one : all) {
-            boolean isExempt =
-                    conflict != null && countOf(one) == application && conflict.contains(one) && exemptions-- > 0;
-            boolean isOlder = !isExempt && countOf(one) == count && older-- > 0;
-            if (!isOlder || (one.mark.isNotable() && retained.merge(one.mark, 1, Integer::sum) <= MAX_RETAINED)) {
-                messages.add(one);
+        for (var message : recorded) {
+            boolean isExempt = conflict != null
+                    && countOf(message) == application
+                    && conflict.contains(message)
+                    && exemptions-- > 0;
+            boolean isOlder = !isExempt && countOf(message) == count && older-- > 0;
+            if (!isOlder
+                    || (message.mark.isNotable() && retained.merge(message.mark, 1, Integer::sum) <= MAX_RETAINED)) {
+                messages.add(message);
             } else {
                 count.kept--;
                 count.discarded++;

@@ -20,7 +20,10 @@ public enum SchedulingPolicy {
         if (this != MIXED) {
             return this;
         }
-        int choice = random.nextInt(8);
-        return choice == 0 ? FIFO : choice < 4 ? PRIORITIES : SEEDED;
+        return switch (random.nextInt(8)) {
+            case 0 -> FIFO;
+            case 1, 2, 3 -> PRIORITIES;
+            default -> SEEDED;
+        };
     }
 }

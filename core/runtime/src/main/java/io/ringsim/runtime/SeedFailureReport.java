@@ -91,10 +91,12 @@ record SeedFailureReport(String test, long seed, String counts, long passing, Re
     }
 
     private static String section(String title, List<String> lines) {
-        var more = lines.size() > MAX_LISTED ? "\n  and " + (lines.size() - MAX_LISTED) + " more" : "";
+        var omittedSuffix = lines.size() > MAX_LISTED ? "\n  and " + (lines.size() - MAX_LISTED) + " more" : "";
         return lines.isEmpty()
                 ? ""
-                : lines.stream().limit(MAX_LISTED).collect(Collectors.joining("\n  ", title + ":\n  ", more + "\n\n"));
+                : lines.stream()
+                        .limit(MAX_LISTED)
+                        .collect(Collectors.joining("\n  ", title + ":\n  ", omittedSuffix + "\n\n"));
     }
 
     private static String table(List<MessageLine> lines) {

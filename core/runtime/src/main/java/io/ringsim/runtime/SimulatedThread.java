@@ -153,9 +153,9 @@ final class SimulatedThread {
     /** Identity hash codes alone do not identify a monitor, because {@code -XX:hashCode=2} makes them all equal. */
     private boolean isTracked(MonitorInfo held) {
         return entered.stream()
-                .anyMatch(known -> Thread.holdsLock(known)
-                        && known.getClass().getName().equals(held.getClassName())
-                        && System.identityHashCode(known) == held.getIdentityHashCode());
+                .anyMatch(enteredMonitor -> Thread.holdsLock(enteredMonitor)
+                        && enteredMonitor.getClass().getName().equals(held.getClassName())
+                        && System.identityHashCode(enteredMonitor) == held.getIdentityHashCode());
     }
 
     /** Suspends this thread until control is handed to it. */
@@ -215,7 +215,7 @@ final class SimulatedThread {
 
     void enters(Object monitor) {
         if (entered.size() >= PRUNE_THRESHOLD) {
-            entered.removeIf(one -> !Thread.holdsLock(one));
+            entered.removeIf(enteredMonitor -> !Thread.holdsLock(enteredMonitor));
         }
         if (entered.isEmpty() || entered.get(entered.size() - 1) != monitor) {
             entered.add(monitor);

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 @RealWorld("handles the JDK's Thread objects without starting them")
 final class StartedThreads {
     private final World world;
-    private final IdentityHashMap<Thread, Work> all = new IdentityHashMap<>();
+    private final IdentityHashMap<Thread, Work> workByThread = new IdentityHashMap<>();
     private final IdentityHashMap<Thread, Thread> byWorker = new IdentityHashMap<>();
 
     StartedThreads(World world) {
@@ -28,7 +28,7 @@ final class StartedThreads {
 
     void start(Thread thread) {
         var work = new Work();
-        if (all.putIfAbsent(thread, work) != null) {
+        if (workByThread.putIfAbsent(thread, work) != null) {
             throw new IllegalThreadStateException("thread \"" + thread.getName() + "\" was already started");
         }
         world.threads.execute(() -> run(thread, work));
@@ -63,17 +63,17 @@ final class StartedThreads {
     }
 
     boolean contains(Thread thread) {
-        return all.containsKey(thread);
+        return workByThread.containsKey(thread);
     }
 
     boolean isAlive(Thread thread) {
-        var work = all.get(thread);
+        var work = workByThread.get(thread);
         return work == null ? thread.isAlive() : !work.hasEnded;
     }
 
     void interrupt(Thread thread) {
         thread.interrupt(); // sets the interrupt status on the application's Thread object too
-        var work = all.get(thread);
+        var work = workByThread.get(thread);
         if (work != null && work.worker != null) {
             work.worker.interrupt();
         } else if (work != null) {
@@ -88,13 +88,13 @@ final class StartedThreads {
 
     /** Returns the worker that is running an application's thread, or else that thread. */
     Thread workerOf(Thread thread) {
-        var work = all.get(thread);
+        var work = workByThread.get(thread);
         return work == null || work.worker == null ? thread : work.worker;
     }
 
     /** Implements {@code LockSupport.unpark}. */
     void unpark(Thread thread) {
-        var work = all.get(thread);
+        var work = workByThread.get(thread);
         if (work != null && work.worker == null) {
             work.hasPermit = true;
         } else if (world.threads.contains(workerOf(thread))) {

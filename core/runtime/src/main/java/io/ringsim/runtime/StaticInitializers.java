@@ -30,16 +30,16 @@ final class StaticInitializers {
     }
 
     void exit(String type) {
-        running.removeIf(one -> one.type.equals(type));
+        running.removeIf(initializer -> initializer.type.equals(type));
     }
 
     /** Returns the innermost initializer that the calling code is part of, or null if there is none. */
     @Nullable
     Running running() {
         for (int i = running.size() - 1; i >= 0; i--) {
-            var one = running.get(i);
-            if (one.thread == Thread.currentThread() && one.isInTurn == world.loop.isInTurn()) {
-                return one;
+            var initializer = running.get(i);
+            if (initializer.thread == Thread.currentThread() && initializer.isInTurn == world.loop.isInTurn()) {
+                return initializer;
             }
         }
         return null;
@@ -47,7 +47,7 @@ final class StaticInitializers {
 
     /** Returns the virtual time that the calling code sees as zero. */
     long startNanos() {
-        var one = running();
-        return one == null ? 0 : one.startNanos;
+        var initializer = running();
+        return initializer == null ? 0 : initializer.startNanos;
     }
 }

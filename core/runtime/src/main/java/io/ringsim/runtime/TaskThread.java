@@ -45,8 +45,8 @@ final class TaskThread extends Thread {
                 Throwable thrown = null;
                 try {
                     task.run();
-                } catch (Throwable any) {
-                    thrown = any;
+                } catch (Throwable failure) {
+                    thrown = failure;
                 }
                 task = null;
                 simulatedThread.taskEnded();

@@ -28,7 +28,7 @@ final class TaskThreads {
     private final SimulatedThread driver;
     private Steps steps;
     private SimulatedThread loopThread; // the thread that runs the event loop
-    private final List<TaskThread> all = new ArrayList<>();
+    private final List<TaskThread> taskThreads = new ArrayList<>();
     private final ArrayDeque<TaskThread> idle = new ArrayDeque<>();
     private final List<SimulatedThread> waiting = new ArrayList<>(); // in the order in which they blocked
     private final Set<Thread> permits = new LinkedHashSet<>();
@@ -44,7 +44,7 @@ final class TaskThreads {
 
     /** Returns the scheduling state of the calling thread. */
     SimulatedThread current() {
-        return Thread.currentThread() instanceof TaskThread own ? own.simulatedThread() : driver;
+        return Thread.currentThread() instanceof TaskThread taskThread ? taskThread.simulatedThread() : driver;
     }
 
     /** Schedules a task in the calling process. */
@@ -111,8 +111,8 @@ final class TaskThreads {
     }
 
     private TaskThread start() {
-        var thread = TaskThread.start(world, all.size() + 1);
-        all.add(thread);
+        var thread = TaskThread.start(world, taskThreads.size() + 1);
+        taskThreads.add(thread);
         return thread;
     }
 
@@ -206,7 +206,7 @@ final class TaskThreads {
 
     /** Returns whether the thread belongs to this simulation. */
     boolean contains(Thread thread) {
-        return thread == driver.thread() || all.contains(thread);
+        return thread == driver.thread() || taskThreads.contains(thread);
     }
 
     void givePermit(Thread thread) {
@@ -285,7 +285,7 @@ final class TaskThreads {
         }
         wakeWaiters();
         closed = true;
-        var busy = new ArrayList<>(all);
+        var busy = new ArrayList<>(taskThreads);
         busy.removeAll(idle);
         busy.remove(Thread.currentThread());
         busy.sort(Comparator.comparing(thread ->

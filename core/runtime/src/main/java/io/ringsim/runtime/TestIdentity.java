@@ -30,10 +30,10 @@ public record TestIdentity(String name, Class<?> source) {
                 .takeWhile(frame -> !frame.getClassName().equals(EventLoop.class.getName()))
                 .toList();
         var outermost = source.getNestHost().getName() + "$";
-        var own = frames.stream()
+        var testFrames = frames.stream()
                 .filter(frame -> (frame.getClassName() + "$").startsWith(outermost))
                 .toList();
-        var place = own.isEmpty() ? frames.stream().limit(1).toList() : own;
+        var place = testFrames.isEmpty() ? frames.stream().limit(1).toList() : testFrames;
         return root.getClass().getName() + " " + (place.isEmpty() ? "" : place);
     }
 

@@ -42,13 +42,13 @@ public final class Trace {
      * Adds a custom event, such as the delivery of a simulated network message. Both arguments affect the hash.
      *
      * @param subject the component that the event concerns
-     * @param what a deterministic description of the event
+     * @param description a deterministic description of the event
      */
     @API(status = API.Status.INTERNAL)
-    public void add(String subject, String what) {
-        add(StableNames.hash(subject), StableNames.hash(what));
+    public void add(String subject, String description) {
+        add(StableNames.hash(subject), StableNames.hash(description));
         if (recording) {
-            record(subject, what);
+            record(subject, description);
         }
     }
 
@@ -94,12 +94,13 @@ public final class Trace {
         }
     }
 
-    private void record(String subject, String what) {
-        settings.recorder().accept(new Event(count, clock.nanos(), subject, what));
+    private void record(String subject, String description) {
+        settings.recorder().accept(new Event(count, clock.nanos(), subject, description));
     }
 
-    private void add(long subject, long what) {
-        long event = clock.nanos() * 0x9E3779B97F4A7C15L + subject * 0xD6E8FEB86659FD93L + what * 0xCA5A826395121157L;
+    private void add(long subject, long description) {
+        long event =
+                clock.nanos() * 0x9E3779B97F4A7C15L + subject * 0xD6E8FEB86659FD93L + description * 0xCA5A826395121157L;
         long mixed = (hash ^ event) * 0xBF58476D1CE4E5B9L;
         hash = mixed ^ (mixed >>> 32);
         count++;

@@ -47,13 +47,13 @@ final class VirtualActorCell extends ActorCell {
 
     /** Returns the hash of the actor's name that is used in the trace. */
     static long nameOf(Cell actor) {
-        if (!(actor instanceof VirtualActorCell own)) {
+        if (!(actor instanceof VirtualActorCell virtualCell)) {
             return StableNames.hash(StableNames.of(actor));
         }
-        if (own.name == 0) {
-            own.name = own.hashName();
+        if (virtualCell.name == 0) {
+            virtualCell.name = virtualCell.hashName();
         }
-        return own.name;
+        return virtualCell.name;
     }
 
     /** Continues the parent's hash if possible, because building the whole path is costly for a short-lived actor. */

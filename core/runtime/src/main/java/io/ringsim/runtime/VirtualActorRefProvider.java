@@ -70,12 +70,12 @@ final class VirtualActorRefProvider extends LocalActorRefProvider {
             return super.guardian(); // a classic system
         }
         root.reserveChild(USER);
-        var given = props.get();
+        var actorProps = props.get();
         var ref = new VirtualLocalRef(
                 system,
-                given,
-                system.dispatchers().lookup(isSameAsParent(given) ? DEFAULT_DISPATCHER : given.dispatcher()),
-                system.mailboxes().lookup(given.mailbox()),
+                actorProps,
+                system.dispatchers().lookup(isSameAsParent(actorProps) ? DEFAULT_DISPATCHER : actorProps.dispatcher()),
+                system.mailboxes().lookup(actorProps.mailbox()),
                 rootGuardian(),
                 rootPath().child(USER));
         root.initChild(ref);

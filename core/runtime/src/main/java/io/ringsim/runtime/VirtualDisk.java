@@ -98,7 +98,8 @@ final class VirtualDisk {
         changeEntry(
                 path,
                 false,
-                () -> file.ifPresentOrElse(found -> names.delete(path, found), () -> names.deleteDirectory(path)));
+                () -> file.ifPresentOrElse(
+                        existingFile -> names.delete(path, existingFile), () -> names.deleteDirectory(path)));
     }
 
     /** Never blocks, so that the caller's checks of the entries still hold. */
@@ -368,7 +369,7 @@ final class VirtualDisk {
         return new InjectedError(path, problem);
     }
 
-    private void record(VirtualProcess process, String what) {
-        world.recordFault(process.name(), what);
+    private void record(VirtualProcess process, String description) {
+        world.recordFault(process.name(), description);
     }
 }

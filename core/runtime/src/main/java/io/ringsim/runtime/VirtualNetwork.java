@@ -161,12 +161,12 @@ public final class VirtualNetwork {
     /**
      * Drops all packets between two hosts, in both directions, until {@link #heal}.
      *
-     * @param one the address of a host
+     * @param host the address of a host
      * @param other the address of another host
      */
-    public void partition(String one, String other) {
-        cut(one, other);
-        cut(other, one);
+    public void partition(String host, String other) {
+        cut(host, other);
+        cut(other, host);
     }
 
     /**
@@ -176,7 +176,7 @@ public final class VirtualNetwork {
      * @param others the addresses of the hosts on the other side
      */
     public void partition(Collection<String> some, Collection<String> others) {
-        some.forEach(one -> others.forEach(other -> partition(one, other)));
+        some.forEach(host -> others.forEach(other -> partition(host, other)));
     }
 
     /**
@@ -193,25 +193,25 @@ public final class VirtualNetwork {
     /**
      * Holds back all data between two hosts, without losing any, until {@link #release} or {@link #heal}.
      *
-     * @param one the address of a host
+     * @param host the address of a host
      * @param other the address of another host
      */
-    public void hold(String one, String other) {
-        world.recordFault("network", "HELD between " + one + " and " + other);
-        linkStates.put(new Link(one, other), State.HELD);
-        linkStates.put(new Link(other, one), State.HELD);
+    public void hold(String host, String other) {
+        world.recordFault("network", "HELD between " + host + " and " + other);
+        linkStates.put(new Link(host, other), State.HELD);
+        linkStates.put(new Link(other, host), State.HELD);
     }
 
     /**
      * Cancels {@link #hold(String, String)}, and immediately sends the data that was held back.
      *
-     * @param one the address of a host
+     * @param host the address of a host
      * @param other the address of another host
      */
-    public void release(String one, String other) {
-        world.recordFault("network", "RELEASED between " + one + " and " + other);
-        linkStates.remove(new Link(one, other), State.HELD);
-        linkStates.remove(new Link(other, one), State.HELD);
+    public void release(String host, String other) {
+        world.recordFault("network", "RELEASED between " + host + " and " + other);
+        linkStates.remove(new Link(host, other), State.HELD);
+        linkStates.remove(new Link(other, host), State.HELD);
         resumeHeld();
     }
 
@@ -219,13 +219,13 @@ public final class VirtualNetwork {
      * Resets the open connections between two hosts, as a firewall does. Both ends fail at once, and the data in flight
      * is lost.
      *
-     * @param one the address of a host
+     * @param host the address of a host
      * @param other the address of another host
      */
-    public void reset(String one, String other) {
-        world.recordFault("network", "RESET between " + one + " and " + other);
-        world.processes.socketsOn(one).forEach(socket -> socket.resetIfConnectedTo(other));
-        world.processes.socketsOn(other).forEach(socket -> socket.resetIfConnectedTo(one));
+    public void reset(String host, String other) {
+        world.recordFault("network", "RESET between " + host + " and " + other);
+        world.processes.socketsOn(host).forEach(socket -> socket.resetIfConnectedTo(other));
+        world.processes.socketsOn(other).forEach(socket -> socket.resetIfConnectedTo(host));
     }
 
     /** Removes all partitions, cuts and holds. Latency and packet loss settings are not changed. */
@@ -254,11 +254,11 @@ public final class VirtualNetwork {
     /** Adds a random partition, which is independent of the test's partitions. Returns the action that heals it. */
     Runnable split(FaultChoices.Split<String> split) {
         var cuts = new ArrayList<Link>();
-        for (var one : split.some()) {
+        for (var host : split.some()) {
             for (var other : split.others()) {
-                cuts.add(new Link(one, other));
+                cuts.add(new Link(host, other));
                 if (!split.isOneWay()) {
-                    cuts.add(new Link(other, one));
+                    cuts.add(new Link(other, host));
                 }
             }
         }
@@ -428,10 +428,10 @@ public final class VirtualNetwork {
     /** Returns the host that an address refers to. Loopback and wildcard addresses mean the process's own host. */
     static String hostOf(InetSocketAddress address, VirtualProcess process) {
         var ip = address.getAddress();
-        boolean own = ip == null
+        boolean isLocal = ip == null
                 ? address.getHostString().equals("localhost")
                 : ip.isLoopbackAddress() || ip.isAnyLocalAddress();
-        return own ? process.host() : address.getHostString();
+        return isLocal ? process.host() : address.getHostString();
     }
 
     static InetSocketAddress address(String host, int port) {

@@ -105,11 +105,11 @@ final class VirtualReadJournal implements ReadJournalProvider {
         var metadata = client.deserializeMetadata(event.metadata());
         var adapted = adapters.get(payload.getClass()).fromJournal(payload, event.manifest());
         return CollectionConverters.asJava(adapted.events()).stream()
-                .map(one -> new EventEnvelope(
+                .map(adaptedEvent -> new EventEnvelope(
                         Offset.sequence(offset),
                         event.persistenceId(),
                         event.sequenceNr(),
-                        one,
+                        adaptedEvent,
                         event.timestamp(),
                         metadata))
                 .toList();

@@ -47,8 +47,8 @@ final class VirtualSocket extends Socket {
         return new InputStream() {
             @Override
             public int read() throws IOException {
-                var one = new byte[1];
-                return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+                var singleByte = new byte[1];
+                return read(singleByte, 0, 1) < 0 ? -1 : singleByte[0] & 0xff;
             }
 
             @Override
@@ -73,8 +73,8 @@ final class VirtualSocket extends Socket {
     public OutputStream getOutputStream() {
         return new OutputStream() {
             @Override
-            public void write(int one) throws IOException {
-                write(new byte[] {(byte) one}, 0, 1);
+            public void write(int singleByte) throws IOException {
+                write(new byte[] {(byte) singleByte}, 0, 1);
             }
 
             @Override
@@ -140,6 +140,7 @@ final class VirtualSocket extends Socket {
     }
 
     @Override
+    @SuppressWarnings("PMD.PreserveStackTrace") // like the JDK's, has no cause; the root cause identifies a failure
     public void shutdownOutput() throws SocketException {
         try {
             channel.shutdownOutput();

@@ -192,18 +192,18 @@ final class VirtualSocketChannel extends SocketChannel implements VirtualChannel
 
     @Override
     public long read(ByteBuffer[] buffers, int offset, int length) throws IOException {
-        long all = 0;
+        long totalBytes = 0;
         for (int i = offset; i < offset + length; i++) {
-            int read = all > 0 && !usable().in.isReadable() ? 0 : read(buffers[i]);
+            int read = totalBytes > 0 && !usable().in.isReadable() ? 0 : read(buffers[i]);
             if (read < 0) {
-                return all == 0 ? -1 : all;
+                return totalBytes == 0 ? -1 : totalBytes;
             }
-            all += read;
+            totalBytes += read;
             if (buffers[i].hasRemaining()) {
                 break;
             }
         }
-        return all;
+        return totalBytes;
     }
 
     @Override
@@ -223,14 +223,14 @@ final class VirtualSocketChannel extends SocketChannel implements VirtualChannel
 
     @Override
     public long write(ByteBuffer[] bytes, int offset, int length) throws IOException {
-        long all = 0;
+        long totalBytes = 0;
         for (int i = offset; i < offset + length; i++) {
-            all += write(bytes[i]);
+            totalBytes += write(bytes[i]);
             if (bytes[i].hasRemaining()) {
                 break;
             }
         }
-        return all;
+        return totalBytes;
     }
 
     private Pipes usable() throws IOException {

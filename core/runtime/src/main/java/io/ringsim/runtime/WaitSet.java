@@ -8,10 +8,10 @@ final class WaitSet {
 
     /** A flag for one waiting thread, set when that thread is notified. */
     static final class Signal {
-        private boolean given;
+        private boolean isSignalled;
 
         boolean isGiven() {
-            return given;
+            return isSignalled;
         }
     }
 
@@ -28,12 +28,12 @@ final class WaitSet {
     void signalOne() {
         var first = expected.poll();
         if (first != null) {
-            first.given = true;
+            first.isSignalled = true;
         }
     }
 
     void signalAll() {
-        expected.forEach(signal -> signal.given = true);
+        expected.forEach(signal -> signal.isSignalled = true);
         expected.clear();
     }
 

@@ -25,10 +25,11 @@ final class WorldCondition implements Condition {
     /** Counts the real and the simulated threads that wait for a condition. */
     static int waiters(Condition condition, ToIntFunction<Condition> realWaiters) {
         var world = World.current();
-        return condition instanceof WorldCondition own
-                ? realWaiters.applyAsInt(own.real)
-                        + (world == null ? 0 : own.waitSet(world).size())
-                : realWaiters.applyAsInt(condition);
+        if (!(condition instanceof WorldCondition worldCondition)) {
+            return realWaiters.applyAsInt(condition);
+        }
+        return realWaiters.applyAsInt(worldCondition.real)
+                + (world == null ? 0 : worldCondition.waitSet(world).size());
     }
 
     private WaitSet waitSet(World world) {
@@ -109,9 +110,12 @@ final class WorldCondition implements Condition {
     }
 
     private int holds() {
-        int holds = lock instanceof ReentrantLock plain
-                ? plain.getHoldCount()
-                : lock instanceof WriteLock write ? write.getHoldCount() : 1;
+        int holds = 1;
+        if (lock instanceof ReentrantLock plain) {
+            holds = plain.getHoldCount();
+        } else if (lock instanceof WriteLock write) {
+            holds = write.getHoldCount();
+        }
         if (holds == 0) {
             throw new IllegalMonitorStateException("the lock of this condition is not held");
         }

@@ -72,16 +72,16 @@ final class WorldConfig {
             throw new IllegalArgumentException(
                     "a simulated cluster supports only TCP: remove " + transport + ", or set it to tcp or tls-tcp");
         }
-        var own = new LinkedHashMap<String, Object>();
-        own.put(HOSTNAME, host);
-        own.put(PORT, port);
-        own.put(ARTERY + "bind.hostname", "");
-        own.put(ARTERY + "bind.port", "");
-        own.put("akka.cluster.jmx.enabled", false); // the MBean name would clash within one JVM
+        var overrides = new LinkedHashMap<String, Object>();
+        overrides.put(HOSTNAME, host);
+        overrides.put(PORT, port);
+        overrides.put(ARTERY + "bind.hostname", "");
+        overrides.put(ARTERY + "bind.port", "");
+        overrides.put("akka.cluster.jmx.enabled", false); // the MBean name would clash within one JVM
         if (hasOnlyAkkaCheckers(user)) {
-            own.put(JOIN_CHECK + "sensitive-config-paths.ringsim", neverCompared(user));
+            overrides.put(JOIN_CHECK + "sensitive-config-paths.ringsim", neverCompared(user));
         }
-        return ConfigFactory.parseMap(own).withFallback(user);
+        return ConfigFactory.parseMap(overrides).withFallback(user);
     }
 
     private static boolean hasOnlyAkkaCheckers(Config user) {

@@ -132,7 +132,7 @@ final class WorldExecutor extends AbstractExecutorService {
     }
 
     private void put(Runnable task, VirtualProcess process, Consumer<Turn> start) {
-        if (!hasIdleThread() && active.removeIf(one -> one.process.hasCrashed())) {
+        if (!hasIdleThread() && active.removeIf(execution -> execution.process.hasCrashed())) {
             startQueued();
         }
         if (!hasIdleThread() && policy.queue().offer(task)) {
@@ -212,9 +212,9 @@ final class WorldExecutor extends AbstractExecutorService {
 
     /** Returns a copy of the queued tasks, followed by the delayed tasks. */
     BlockingQueue<Runnable> waiting() {
-        var all = new LinkedBlockingQueue<>(policy.queue());
-        delayed.forEach(task -> all.add(task.decorated));
-        return all;
+        var queuedTasks = new LinkedBlockingQueue<>(policy.queue());
+        delayed.forEach(task -> queuedTasks.add(task.decorated));
+        return queuedTasks;
     }
 
     /** Removes the matching tasks that are queued or delayed. Returns whether there were any. */
@@ -335,12 +335,12 @@ final class WorldExecutor extends AbstractExecutorService {
         shutdown = true;
         stopped = true;
         var unstarted = new ArrayList<Runnable>();
-        for (var one : List.copyOf(active)) {
-            if (one.thread == null) {
-                unstarted.add(one.task);
-                active.remove(one);
+        for (var execution : List.copyOf(active)) {
+            if (execution.thread == null) {
+                unstarted.add(execution.task);
+                active.remove(execution);
             } else {
-                one.thread.interrupt();
+                execution.thread.interrupt();
             }
         }
         unstarted.addAll(waiting());

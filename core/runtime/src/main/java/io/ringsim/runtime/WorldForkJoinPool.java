@@ -113,39 +113,46 @@ public class WorldForkJoinPool extends ForkJoinPool {
     @Override
     public <T> T invoke(ForkJoinTask<T> task) {
         var simulated = binding.simulated();
-        return simulated == null
-                ? (isCommon ? commonPool().invoke(task) : super.invoke(task))
-                : ForkJoinHooks.join(start(simulated, task));
+        if (simulated != null) {
+            return ForkJoinHooks.join(start(simulated, task));
+        }
+        return isCommon ? commonPool().invoke(task) : super.invoke(task);
     }
 
     @Override
     public <T> ForkJoinTask<T> submit(ForkJoinTask<T> task) {
         var simulated = binding.simulated();
-        return simulated == null ? (isCommon ? commonPool().submit(task) : super.submit(task)) : start(simulated, task);
+        if (simulated != null) {
+            return start(simulated, task);
+        }
+        return isCommon ? commonPool().submit(task) : super.submit(task);
     }
 
     @Override
     public <T> ForkJoinTask<T> submit(Callable<T> task) {
         var simulated = binding.simulated();
-        return simulated == null
-                ? (isCommon ? commonPool().submit(task) : super.submit(task))
-                : start(simulated, ForkJoinTask.adapt(task));
+        if (simulated != null) {
+            return start(simulated, ForkJoinTask.adapt(task));
+        }
+        return isCommon ? commonPool().submit(task) : super.submit(task);
     }
 
     @Override
     public <T> ForkJoinTask<T> submit(Runnable task, T result) {
         var simulated = binding.simulated();
-        return simulated == null
-                ? (isCommon ? commonPool().submit(task, result) : super.submit(task, result))
-                : start(simulated, ForkJoinTask.adapt(task, result));
+        if (simulated != null) {
+            return start(simulated, ForkJoinTask.adapt(task, result));
+        }
+        return isCommon ? commonPool().submit(task, result) : super.submit(task, result);
     }
 
     @Override
     public ForkJoinTask<?> submit(Runnable task) {
         var simulated = binding.simulated();
-        return simulated == null
-                ? (isCommon ? commonPool().submit(task) : super.submit(task))
-                : start(simulated, ForkJoinTask.adapt(task));
+        if (simulated != null) {
+            return start(simulated, ForkJoinTask.adapt(task));
+        }
+        return isCommon ? commonPool().submit(task) : super.submit(task);
     }
 
     /** Calls the JDK reflectively, because its versions declare different checked exceptions. */
@@ -166,26 +173,29 @@ public class WorldForkJoinPool extends ForkJoinPool {
     public <T> List<Future<T>> invokeAll(Collection<? extends Callable<T>> tasks, long timeout, TimeUnit unit)
             throws InterruptedException {
         var simulated = binding.simulated();
-        return simulated == null
-                ? (isCommon ? commonPool().invokeAll(tasks, timeout, unit) : super.invokeAll(tasks, timeout, unit))
-                : simulated.invokeAll(this, tasks, unit.toNanos(timeout));
+        if (simulated != null) {
+            return simulated.invokeAll(this, tasks, unit.toNanos(timeout));
+        }
+        return isCommon ? commonPool().invokeAll(tasks, timeout, unit) : super.invokeAll(tasks, timeout, unit);
     }
 
     @Override
     public <T> T invokeAny(Collection<? extends Callable<T>> tasks) throws InterruptedException, ExecutionException {
         var simulated = binding.simulated();
-        return simulated == null
-                ? (isCommon ? commonPool().invokeAny(tasks) : super.invokeAny(tasks))
-                : simulated.invokeAny(this, tasks);
+        if (simulated != null) {
+            return simulated.invokeAny(this, tasks);
+        }
+        return isCommon ? commonPool().invokeAny(tasks) : super.invokeAny(tasks);
     }
 
     @Override
     public <T> T invokeAny(Collection<? extends Callable<T>> tasks, long timeout, TimeUnit unit)
             throws InterruptedException, ExecutionException, TimeoutException {
         var simulated = binding.simulated();
-        return simulated == null
-                ? (isCommon ? commonPool().invokeAny(tasks, timeout, unit) : super.invokeAny(tasks, timeout, unit))
-                : simulated.invokeAny(this, tasks, unit.toNanos(timeout));
+        if (simulated != null) {
+            return simulated.invokeAny(this, tasks, unit.toNanos(timeout));
+        }
+        return isCommon ? commonPool().invokeAny(tasks, timeout, unit) : super.invokeAny(tasks, timeout, unit);
     }
 
     @Override
@@ -241,23 +251,28 @@ public class WorldForkJoinPool extends ForkJoinPool {
     @Override
     public boolean isQuiescent() {
         var simulated = binding.simulated();
-        return simulated == null ? (isCommon ? commonPool().isQuiescent() : super.isQuiescent()) : simulated.isIdle();
+        if (simulated != null) {
+            return simulated.isIdle();
+        }
+        return isCommon ? commonPool().isQuiescent() : super.isQuiescent();
     }
 
     @Override
     public boolean awaitQuiescence(long timeout, TimeUnit unit) {
         var simulated = binding.simulated();
-        return simulated == null
-                ? (isCommon ? commonPool().awaitQuiescence(timeout, unit) : super.awaitQuiescence(timeout, unit))
-                : simulated.world().await(simulated::isIdle, unit.toNanos(timeout), "ForkJoinPool.awaitQuiescence");
+        if (simulated != null) {
+            return simulated.world().await(simulated::isIdle, unit.toNanos(timeout), "ForkJoinPool.awaitQuiescence");
+        }
+        return isCommon ? commonPool().awaitQuiescence(timeout, unit) : super.awaitQuiescence(timeout, unit);
     }
 
     @Override
     public int getActiveThreadCount() {
         var simulated = binding.simulated();
-        return simulated == null
-                ? (isCommon ? commonPool().getActiveThreadCount() : super.getActiveThreadCount())
-                : simulated.active();
+        if (simulated != null) {
+            return simulated.active();
+        }
+        return isCommon ? commonPool().getActiveThreadCount() : super.getActiveThreadCount();
     }
 
     @Override

@@ -14,11 +14,11 @@ final class Digests {
     /** Takes ownership of the array, which must not be modified afterwards. */
     Digests(int[] codes) {
         this.codes = codes;
-        int known = 0;
+        int knownNodes = 0;
         for (int code : codes) {
-            known -= -code >> 31;
+            knownNodes -= -code >> 31;
         }
-        this.count = known;
+        this.count = knownNodes;
     }
 
     /** Returns whether there are no digests, as in a shadow round. An empty Syn requests all states. */

@@ -37,9 +37,9 @@ final class Directory {
     private int[] heartbeatOnlyFrom = new int[PeerVersions.BLOCK];
 
     int number(NodeId node) {
-        var known = numbers.get(node);
-        if (known != null) {
-            return known;
+        var existingNumber = numbers.get(node);
+        if (existingNumber != null) {
+            return existingNumber;
         }
         int next = nodes.size();
         numbers.put(node, next);
@@ -76,24 +76,24 @@ final class Directory {
      */
     Generation begin(NodeId node, int start, long epochSeconds) {
         int number = number(node);
-        var all = generations.get(number);
-        int index = all.size();
-        while (index > 0 && all.get(index - 1).isSynthetic() && all.get(index - 1).start >= start) {
+        var incarnations = generations.get(number);
+        int index = incarnations.size();
+        while (index > 0 && incarnations.get(index - 1).isSynthetic() && incarnations.get(index - 1).start >= start) {
             index--;
         }
         int generation = (int) epochSeconds;
         int base = 1;
         if (index > 0) {
-            var last = all.get(index - 1);
-            generation = index < all.size()
-                    ? all.get(index).generation
+            var last = incarnations.get(index - 1);
+            generation = index < incarnations.size()
+                    ? incarnations.get(index).generation
                     : StateOrder.nextGeneration(last.generation, epochSeconds);
             base = last.end()
                     + (last.isSynthetic() ? SYNTHETIC_MARGIN : 0)
-                    + (index == all.size() ? SYNTHETIC_GENERATIONS * last.span() : 0);
+                    + (index == incarnations.size() ? SYNTHETIC_GENERATIONS * last.span() : 0);
         }
         var incarnation = create(number, start, generation, base);
-        all.add(index, incarnation);
+        incarnations.add(index, incarnation);
         heartbeatOnlyFrom[number] = Math.max(heartbeatOnlyFrom[number], base);
         return incarnation;
     }
@@ -107,21 +107,21 @@ final class Directory {
      */
     Optional<Generation> addRemovalGeneration(
             int number, int copy, Endpoint dead, SortedMap<ApplicationState, String> removalStates) {
-        var all = generations.get(number);
-        int index = all.size();
-        while (all.get(index - 1).start > dead.generation()) {
+        var incarnations = generations.get(number);
+        int index = incarnations.size();
+        while (incarnations.get(index - 1).start > dead.generation()) {
             index--;
         }
-        var last = all.get(index - 1);
-        boolean isLast = index == all.size();
-        if (!isLast && all.get(index).base < last.end() + 2 * last.span()) {
+        var last = incarnations.get(index - 1);
+        boolean isLast = index == incarnations.size();
+        if (!isLast && incarnations.get(index).base < last.end() + 2 * last.span()) {
             return Optional.empty();
         }
-        var known = incarnation(number, copy);
+        var copiedIncarnation = incarnation(number, copy);
         int base = last.end() + (isLast ? SYNTHETIC_MARGIN : 0);
         var incarnation = create(number, dead.generation(), last.generation + 1, base);
-        incarnation.initRemoval(known.at(copy), known.versionOf(copy), dead, removalStates);
-        all.add(index, incarnation);
+        incarnation.initRemoval(copiedIncarnation.at(copy), copiedIncarnation.versionOf(copy), dead, removalStates);
+        incarnations.add(index, incarnation);
         stateChanged(incarnation);
         return Optional.of(incarnation);
     }
@@ -145,9 +145,9 @@ final class Directory {
 
     /** Returns the generation that a serialized message names. */
     Optional<Generation> find(int number, int generation, int duplicate) {
-        var all = generations.get(number);
-        for (int index = all.size() - 1; index >= 0; index--) {
-            var candidate = all.get(index);
+        var incarnations = generations.get(number);
+        for (int index = incarnations.size() - 1; index >= 0; index--) {
+            var candidate = incarnations.get(index);
             if (candidate.generation == generation && candidate.duplicate == duplicate) {
                 return Optional.of(candidate);
             }
@@ -156,18 +156,18 @@ final class Directory {
     }
 
     private Generation last(int number) {
-        var all = generations.get(number);
-        return all.get(all.size() - 1);
+        var incarnations = generations.get(number);
+        return incarnations.get(incarnations.size() - 1);
     }
 
     /** Returns the generation that a version code belongs to. */
     Generation incarnation(int number, int code) {
-        var all = generations.get(number);
-        int index = all.size() - 1;
-        while (index > 0 && all.get(index).base > code) {
+        var incarnations = generations.get(number);
+        int index = incarnations.size() - 1;
+        while (index > 0 && incarnations.get(index).base > code) {
             index--;
         }
-        return all.get(index);
+        return incarnations.get(index);
     }
 
     /** Returns the endpoint state at a version code. */
@@ -188,7 +188,7 @@ final class Directory {
 
     /** Returns the node's latest generation, if it has the given start count. */
     Optional<Generation> latestGeneration(int number, int start) {
-        var all = generations.get(number);
-        return all.isEmpty() || last(number).start != start ? Optional.empty() : Optional.of(last(number));
+        var incarnations = generations.get(number);
+        return incarnations.isEmpty() || last(number).start != start ? Optional.empty() : Optional.of(last(number));
     }
 }

@@ -14,14 +14,14 @@ final class EndpointStateMap {
 
     /** Returns the state of each node that the gossiper knows, in name order. */
     static List<GossipState> of(PeerVersions view, Directory directory, WireFormat format) {
-        var all = new ArrayList<GossipState>();
+        var states = new ArrayList<GossipState>();
         for (int number = 0; number < view.codes.length; number++) {
             if (view.knows(number)) {
-                all.add(stateAt(directory.incarnation(number, view.codes[number]), view.codes[number], format));
+                states.add(stateAt(directory.incarnation(number, view.codes[number]), view.codes[number], format));
             }
         }
-        all.sort(Comparator.comparing(GossipState::node));
-        return all;
+        states.sort(Comparator.comparing(GossipState::node));
+        return states;
     }
 
     private static GossipState stateAt(Generation incarnation, int code, WireFormat format) {
@@ -33,7 +33,7 @@ final class EndpointStateMap {
             // TOKENS is binary on the wire.
             var text = key == ApplicationState.TOKENS
                     ? endpoint.stream()
-                            .flatMap(known -> known.tokens().stream())
+                            .flatMap(announced -> announced.tokens().stream())
                             .map(Token::toString)
                             .collect(Collectors.joining(","))
                     : value.value();

@@ -134,10 +134,10 @@ final class Exchange {
 
     private boolean hasMoreThanHeartbeats(int[] local, int[] entries, int from, int to) {
         int[] heartbeatOnlyFrom = directory.heartbeatOnlyFrom();
-        int more = 0;
+        int signBits = 0;
         for (int i = from; i < to; i++) {
-            more |= (local[i] - heartbeatOnlyFrom[i]) & (local[i] - entries[i]);
+            signBits |= (local[i] - heartbeatOnlyFrom[i]) & (local[i] - entries[i]);
         }
-        return more < 0;
+        return signBits < 0;
     }
 }

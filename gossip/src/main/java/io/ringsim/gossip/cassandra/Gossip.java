@@ -68,7 +68,7 @@ public final class Gossip implements SimulatedMembershipLayer {
     public void preload(Collection<Endpoint> endpoints) {
         var generations = new TreeMap<>(preloadedRing.generations());
         var numbers = (BitSet) preloadedRing.numbers().clone();
-        var known = new ArrayList<>(preloadedRing.endpoints());
+        var ringEndpoints = new ArrayList<>(preloadedRing.endpoints());
         for (var endpoint : endpoints) {
             var incarnation = directory.begin(endpoint.node(), endpoint.generation(), epochSeconds());
             var self = new LocalState(incarnation, endpoint, settings.rules(), settings.timeouts());
@@ -78,11 +78,11 @@ public final class Gossip implements SimulatedMembershipLayer {
             directory.stateChanged(incarnation);
             generations.put(endpoint.node(), endpoint.generation());
             numbers.set(incarnation.number);
-            known.add(self.endpoint());
+            ringEndpoints.add(self.endpoint());
         }
         var codes = new int[directory.capacity()];
         numbers.stream().forEach(number -> codes[number] = directory.heartbeatOnlyFrom()[number]);
-        preloadedRing = new PreloadedRing(generations, numbers, List.copyOf(known), new Digests(codes));
+        preloadedRing = new PreloadedRing(generations, numbers, List.copyOf(ringEndpoints), new Digests(codes));
     }
 
     @Override
@@ -92,10 +92,10 @@ public final class Gossip implements SimulatedMembershipLayer {
 
     /** Returns the membership behavior of a node that has its own gossip settings. */
     public Behavior<Membership.Command> member(
-            NodeId node, Location location, int generation, String schema, GossipSettings own) {
+            NodeId node, Location location, int generation, String schema, GossipSettings nodeSettings) {
         return Behaviors.transformMessages(
                 Membership.Command.class,
-                Gossiper.create(this, own, node, location, generation, schema),
+                Gossiper.create(this, nodeSettings, node, location, generation, schema),
                 builder -> builder.match(Membership.Command.class, Gossiper.LocalCommand::new));
     }
 
@@ -180,8 +180,10 @@ public final class Gossip implements SimulatedMembershipLayer {
 
     /** Returns the preloaded ring, if this generation of the node belongs to it. */
     Optional<PreloadedRing> preloadedRing(NodeId node, int generation) {
-        var known = preloadedRing.generations().get(node);
-        return known != null && known == generation ? Optional.of(preloadedRing) : Optional.empty();
+        var preloadedGeneration = preloadedRing.generations().get(node);
+        return preloadedGeneration != null && preloadedGeneration == generation
+                ? Optional.of(preloadedRing)
+                : Optional.empty();
     }
 
     long nanos() {

@@ -223,9 +223,9 @@ final class Gossiper extends AbstractBehavior<Gossiper.Message>
     }
 
     @Override
-    public Behavior<Message> onAnnounceSchema(Membership.AnnounceSchema known) {
-        if (!known.schema().equals(self.endpoint().schema()) && !isRemoved) {
-            self.updateSchema(known.schema());
+    public Behavior<Message> onAnnounceSchema(Membership.AnnounceSchema announcement) {
+        if (!announcement.schema().equals(self.endpoint().schema()) && !isRemoved) {
+            self.updateSchema(announcement.schema());
             stateChanged();
             publishLocal();
         }
@@ -237,8 +237,8 @@ final class Gossiper extends AbstractBehavior<Gossiper.Message>
         var directory = gossip.directory();
         int dead = directory.number(removal.dead());
         int copy = dead < view.codes.length ? view.codes[dead] : 0;
-        var known = copy == 0 ? null : directory.at(dead, copy).endpoint();
-        removal.after(Optional.ofNullable(known), node)
+        var knownEndpoint = copy == 0 ? null : directory.at(dead, copy).endpoint();
+        removal.after(Optional.ofNullable(knownEndpoint), node)
                 .flatMap(deadState -> directory.addRemovalGeneration(
                         dead, copy, deadState, self.removalStates(deadState, gossip.epochMillis())))
                 .ifPresent(peers::applyRemoval);

@@ -34,10 +34,10 @@ final class LocalState {
 
     /** Creates the local state of a preloaded node from its existing history. */
     static LocalState resumed(Generation incarnation, Endpoint endpoint, GossipSettings settings) {
-        var known = incarnation.latest().endpoint();
-        var state =
-                new LocalState(incarnation, known == null ? endpoint : known, settings.rules(), settings.timeouts());
-        state.announced = known != null;
+        var latestEndpoint = incarnation.latest().endpoint();
+        var state = new LocalState(
+                incarnation, latestEndpoint == null ? endpoint : latestEndpoint, settings.rules(), settings.timeouts());
+        state.announced = latestEndpoint != null;
         return state;
     }
 
@@ -47,13 +47,18 @@ final class LocalState {
         states.put(ApplicationState.DC, endpoint.location().datacenter());
         states.put(ApplicationState.RACK, endpoint.location().rack());
         states.put(ApplicationState.HOST_ID, StateText.hostId(endpoint.node()));
-        states.put(
-                ApplicationState.NET_VERSION,
-                rules.wire() == WireFormat.V4_1 ? "12" : rules.release().startsWith("3.") ? "11" : "8");
+        states.put(ApplicationState.NET_VERSION, messagingVersion());
         states.put(ApplicationState.RELEASE_VERSION, rules.release());
         states.put(ApplicationState.RPC_ADDRESS, "127.0.0.1");
         states.put(ApplicationState.SCHEMA, StateText.uuid(endpoint.schema()));
         addStates(states);
+    }
+
+    private String messagingVersion() {
+        if (rules.wire() == WireFormat.V4_1) {
+            return "12";
+        }
+        return rules.release().startsWith("3.") ? "11" : "8";
     }
 
     /** Announces a new ring endpoint: TOKENS first, then STATUS. */

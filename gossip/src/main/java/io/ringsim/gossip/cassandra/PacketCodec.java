@@ -57,12 +57,14 @@ public final class PacketCodec implements MessageCodec {
             body = Bytes.wrap(BODIES.write(message));
         }
         var header = message.kind().equals(FILE_CONTENT) ? PacketHeader.STREAM : PacketHeader.MESSAGE;
-        long id = message instanceof StorageMessage storage
-                ? storage.id()
-                : lastIds.merge(from, FIRST_ID, (last, first) -> last == LAST_ID ? first : last + 1);
+        long id = message instanceof StorageMessage storage ? storage.id() : nextId(from);
         return Bytes.wrap(
                 new MessagePacket(header, Long.toString(id), addresses.of(from), verb.stage, verb.code, details, body)
                         .encode());
+    }
+
+    private int nextId(NodeId sender) {
+        return lastIds.merge(sender, FIRST_ID, (last, first) -> last == LAST_ID ? first : last + 1);
     }
 
     @Override

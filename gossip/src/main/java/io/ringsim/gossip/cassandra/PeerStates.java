@@ -67,9 +67,9 @@ final class PeerStates {
     void preload(Gossip.PreloadedRing ring) {
         int now = gossip.millis();
         view.grow(directory.capacity());
-        int own = view.codes[view.self];
+        int selfCode = view.codes[view.self];
         view.begin(ring.digests().codes, now);
-        view.codes[view.self] = own;
+        view.codes[view.self] = selfCode;
         notifier.preload(ring);
     }
 
@@ -92,13 +92,13 @@ final class PeerStates {
     }
 
     List<Integer> live() {
-        var all = new ArrayList<Integer>();
+        var nodes = new ArrayList<Integer>();
         for (int node = 0; node < view.codes.length; node++) {
             if (view.isLive(node)) {
-                all.add(node);
+                nodes.add(node);
             }
         }
-        return all;
+        return nodes;
     }
 
     SortedSet<Integer> unreachable() {
@@ -123,34 +123,34 @@ final class PeerStates {
 
     /** Handles a received state that may contain more than a heartbeat. */
     private void received(int node, int code) {
-        int known = view.codes[node];
-        if (quarantine.contains(node) && (known == 0 || settings.rules().quarantinesAll())) {
+        int knownCode = view.codes[node];
+        if (quarantine.contains(node) && (knownCode == 0 || settings.rules().quarantinesAll())) {
             return;
         }
-        switch (order(node, known, code)) {
+        switch (order(node, knownCode, code)) {
             case NEW -> {
                 if (code > quarantine.lastKnown(node)) {
                     replace(node, code);
                 }
             }
             case RESTARTED -> replace(node, code);
-            case NEWER -> update(node, known, code);
+            case NEWER -> update(node, knownCode, code);
             case OLD -> maybeAlive(node);
             case IMPOSSIBLE -> {}
         }
     }
 
-    private StateOrder order(int node, int known, int code) {
+    private StateOrder order(int node, int knownCode, int code) {
         var remote = directory.incarnation(node, code);
-        var local = directory.incarnation(node, known);
-        if (known != 0 && !remote.equals(local) && remote.generation == local.generation) {
-            return code > known
+        var local = directory.incarnation(node, knownCode);
+        if (knownCode != 0 && !remote.equals(local) && remote.generation == local.generation) {
+            return code > knownCode
                     ? StateOrder.RESTARTED
                     : StateOrder.OLD; // one of the two generations is synthetic (a removal)
         }
         return StateOrder.of(
-                known == 0 ? 0 : local.generation,
-                local.versionOf(known),
+                knownCode == 0 ? 0 : local.generation,
+                local.versionOf(knownCode),
                 remote.generation,
                 remote.versionOf(code),
                 gossip.epochSeconds(),
@@ -189,17 +189,17 @@ final class PeerStates {
     }
 
     /** Applies a newer version within the node's known generation. */
-    private void update(int node, int known, int code) {
+    private void update(int node, int knownCode, int code) {
         var incarnation = directory.incarnation(node, code);
-        var before = incarnation.at(known);
+        var before = incarnation.at(knownCode);
         var after = incarnation.at(code);
-        if (incarnation.base + after.heartbeatAt(incarnation.versionOf(code)) > known) {
+        if (incarnation.base + after.heartbeatAt(incarnation.versionOf(code)) > knownCode) {
             view.arrivals.report(node, gossip.millis());
         }
         view.codes[node] = code;
         if (after.version() != before.version()) {
             after.states().forEach((key, value) -> {
-                if (value.version() > incarnation.versionOf(known)) {
+                if (value.version() > incarnation.versionOf(knownCode)) {
                     gossip.publish(self, new Changed(directory.node(node), key, value.value()));
                 }
             });

@@ -43,11 +43,11 @@ final class PeerVersions {
     }
 
     /** Initialises the view with these version codes. All peers are marked up, with a heartbeat at {@code now}. */
-    void begin(int[] known, int now) {
-        System.arraycopy(known, 0, codes, 0, known.length);
-        arrivals.reportAll(known, now);
-        for (int node = 0; node < known.length; node++) {
-            setLive(node, known[node] != 0 && node != self);
+    void begin(int[] initialCodes, int now) {
+        System.arraycopy(initialCodes, 0, codes, 0, initialCodes.length);
+        arrivals.reportAll(initialCodes, now);
+        for (int node = 0; node < initialCodes.length; node++) {
+            setLive(node, initialCodes[node] != 0 && node != self);
         }
     }
 

@@ -92,7 +92,11 @@ final class StateText {
         int bytes = 2;
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
-            bytes += c >= 1 && c <= 0x7F ? 1 : c <= 0x7FF ? 2 : 3;
+            if (c >= 1 && c <= 0x7F) {
+                bytes += 1;
+            } else {
+                bytes += c <= 0x7FF ? 2 : 3;
+            }
         }
         return bytes;
     }

@@ -75,7 +75,9 @@ final class EndpointStatesSerializer extends SerializerWithStringManifest {
         try {
             return read(codec.read(Form.class, bytes));
         } catch (UnreadableException unreadable) {
-            throw new NotSerializableException("endpoint states: " + unreadable.getMessage());
+            var failure = new NotSerializableException("endpoint states: " + unreadable.getMessage());
+            failure.initCause(unreadable);
+            throw failure;
         }
     }
 

@@ -191,7 +191,7 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
         register.member().tell(builder.current());
         register.savedPeers()
                 .forEach(peer -> savedPeers.merge(
-                        peer.node(), peer, (one, other) -> other.generation() > one.generation() ? other : one));
+                        peer.node(), peer, (first, other) -> other.generation() > first.generation() ? other : first));
         if (discoveryComplete) {
             shareSavedPeers();
             register.member().tell(HostedMember.DiscoveryCompleted.INSTANCE);
@@ -202,9 +202,9 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
     /** Moves a local node to a generation above that of an earlier process of its name, which would otherwise win. */
     private void raiseIfSuperseded(NodeId node) {
         var local = locals.get(node);
-        var known = entries.get(node);
-        if (local != null && known != null && mustSupersede(local, known)) {
-            int generation = known.generation() + 1;
+        var knownEntry = entries.get(node);
+        if (local != null && knownEntry != null && mustSupersede(local, knownEntry)) {
+            int generation = knownEntry.generation() + 1;
             locals.put(node, new Local(generation, local.isNewcomer(), local.hasAnnounced(), local.member()));
             updateIndex(node);
             local.member().tell(new HostedMember.RaiseGeneration(generation));
@@ -215,13 +215,13 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
      * A former member never supersedes its removal. A node that has announced itself supersedes only a process that has
      * stopped, or two processes of one name would take turns.
      */
-    private boolean mustSupersede(Local local, Entry known) {
+    private boolean mustSupersede(Local local, Entry knownEntry) {
         if (!local.hasAnnounced()) {
-            boolean isRemoved = known instanceof Removed || isRemovedByPeer(known);
-            return known.generation() >= local.generation() && (local.isNewcomer() || !isRemoved);
+            boolean isRemoved = knownEntry instanceof Removed || isRemovedByPeer(knownEntry);
+            return knownEntry.generation() >= local.generation() && (local.isNewcomer() || !isRemoved);
         }
-        return known.generation() > local.generation()
-                && known instanceof Present other
+        return knownEntry.generation() > local.generation()
+                && knownEntry instanceof Present other
                 && !isRemovedByPeer(other)
                 && !other.endpoint().status().hasLeft()
                 && !other.isRunning();
@@ -250,21 +250,21 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
         }
         locals.put(endpoint.node(), new Local(local.generation(), local.isNewcomer(), true, local.member()));
         var entry = new Present(endpoint, replication.localHost(), true, expiry(endpoint));
-        var known = entries.get(endpoint.node());
-        if (known == null || entry.isNewerThan(known)) {
+        var knownEntry = entries.get(endpoint.node());
+        if (knownEntry == null || entry.isNewerThan(knownEntry)) {
             put(entry);
             replicate(entry);
         } else {
-            onConflict(local, known);
+            onConflict(local, knownEntry);
         }
         return this;
     }
 
     private Behavior<Command> onAnnounceRemoval(AnnounceRemoval command) {
         var removal = command.removal();
-        if (entries.get(removal.dead()) instanceof Present known) {
-            removal.after(Optional.of(known.endpoint()), command.by()).ifPresent(dead -> {
-                var entry = known.removedByPeer(dead, expiry(dead));
+        if (entries.get(removal.dead()) instanceof Present present) {
+            removal.after(Optional.of(present.endpoint()), command.by()).ifPresent(dead -> {
+                var entry = present.removedByPeer(dead, expiry(dead));
                 put(entry);
                 replicate(entry);
             });
@@ -278,10 +278,11 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
     }
 
     private Behavior<Command> onExchange(Exchange exchange) {
-        var known = Optional.ofNullable(entries.get(exchange.node()));
+        var knownEntry = Optional.ofNullable(entries.get(exchange.node()));
         replication.exchange(
                 exchange.node(),
-                exchange.change().apply(known, replication.localHost()).stream().toList());
+                exchange.change().apply(knownEntry, replication.localHost()).stream()
+                        .toList());
         return this;
     }
 
@@ -359,17 +360,17 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
      * disk. A node ignores earlier generations, so it would never see the removal of that member, nor confirm it.
      */
     private boolean isUnknownOrOutdated(Endpoint saved) {
-        var known = entries.get(saved.node());
-        return known == null
-                || (known instanceof Present present
+        var knownEntry = entries.get(saved.node());
+        return knownEntry == null
+                || (knownEntry instanceof Present present
                         && !present.endpoint().status().hasLeft()
                         && present.generation() < saved.generation());
     }
 
     private Behavior<Command> onReplicated(EndpointStates states) {
         for (var entry : states.entries().values()) {
-            var known = entries.get(entry.node());
-            if (known == null || entry.isNewerThan(known)) {
+            var knownEntry = entries.get(entry.node());
+            if (knownEntry == null || entry.isNewerThan(knownEntry)) {
                 mergeRemote(entry);
             }
         }

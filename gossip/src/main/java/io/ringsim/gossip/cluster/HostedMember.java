@@ -135,9 +135,9 @@ final class HostedMember extends AbstractBehavior<HostedMember.Message>
     }
 
     @Override
-    public Behavior<Message> onAnnounceSchema(Membership.AnnounceSchema known) {
-        if (!known.schema().equals(self.schema())) {
-            updateEndpoint(self.withSchema(self.version() + 1, known.schema()));
+    public Behavior<Message> onAnnounceSchema(Membership.AnnounceSchema announcement) {
+        if (!announcement.schema().equals(self.schema())) {
+            updateEndpoint(self.withSchema(self.version() + 1, announcement.schema()));
         }
         return this;
     }
@@ -199,18 +199,18 @@ final class HostedMember extends AbstractBehavior<HostedMember.Message>
     }
 
     private void checkOwnRemoval(MembershipTable table) {
-        var known = table.state(number);
-        if (known != null
+        var knownState = table.state(number);
+        if (knownState != null
                 && listener != null
-                && known.endpoint().status().isRemoval()
-                && known.endpoint().isNewerThan(self)) {
-            self = known.endpoint();
+                && knownState.endpoint().status().isRemoval()
+                && knownState.endpoint().isNewerThan(self)) {
+            self = knownState.endpoint();
             listener.publishLocal(number, self);
         }
     }
 
     private boolean hasEarlierGeneration(MembershipSnapshot snapshot) {
-        var own = snapshot.table().state(number);
-        return !announced && own != null && own.generation() < self.generation();
+        var selfState = snapshot.table().state(number);
+        return !announced && selfState != null && selfState.generation() < self.generation();
     }
 }

@@ -63,14 +63,14 @@ public final class NodeClaims {
 
     /** Reads a node without changing it. */
     public void refresh(NodeId node) {
-        registry.tell(new HostRegistry.Exchange(node, (known, localHost) -> Optional.empty()));
+        registry.tell(new HostRegistry.Exchange(node, (knownEntry, localHost) -> Optional.empty()));
     }
 
     /** Claims a name for this host. The generation is a time, so that the later claim wins after a partition. */
     public void claim(TokenRing.Member member) {
         int now = (int) clock.instant().getEpochSecond();
-        registry.tell(new HostRegistry.Exchange(member.node(), (known, localHost) -> {
-            int generation = Math.max(now, known.map(Entry::generation).orElse(0) + 1);
+        registry.tell(new HostRegistry.Exchange(member.node(), (knownEntry, localHost) -> {
+            int generation = Math.max(now, knownEntry.map(Entry::generation).orElse(0) + 1);
             var endpoint = new Endpoint(
                     member.node(), member.location(), generation, 1, Status.NORMAL, member.tokens(), List.of(), "", 0);
             return Optional.of(new Present(endpoint, localHost, true, Entry.NEVER));
@@ -81,7 +81,7 @@ public final class NodeClaims {
     public void stop(NodeId node) {
         registry.tell(new HostRegistry.Exchange(
                 node,
-                (known, localHost) -> present(known)
+                (knownEntry, localHost) -> present(knownEntry)
                         .filter(entry -> entry.host().equals(localHost))
                         .map(Present::stopped)));
     }
@@ -89,7 +89,7 @@ public final class NodeClaims {
     /** Evicts a node. */
     public void evict(NodeId node) {
         registry.tell(new HostRegistry.Exchange(
-                node, (known, localHost) -> present(known).map(Present::tombstone)));
+                node, (knownEntry, localHost) -> present(knownEntry).map(Present::tombstone)));
     }
 
     private static Optional<Present> present(Optional<Entry> entry) {

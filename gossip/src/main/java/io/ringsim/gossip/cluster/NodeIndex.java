@@ -47,8 +47,8 @@ final class NodeIndex implements Hosts {
     }
 
     int number(NodeId node) {
-        var known = numbers.get(node);
-        return known != null ? known : assignNumber(node);
+        var existingNumber = numbers.get(node);
+        return existingNumber != null ? existingNumber : assignNumber(node);
     }
 
     private synchronized int assignNumber(NodeId node) {

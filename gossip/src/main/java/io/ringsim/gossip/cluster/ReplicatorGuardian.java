@@ -208,12 +208,12 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
             byKey.computeIfAbsent(registry.keyOf(entry.node()), index -> new ArrayList<>())
                     .add(entry);
         }
-        byKey.forEach((index, some) -> replicator.tell(
+        byKey.forEach((index, keyEntries) -> replicator.tell(
                 new Replicator.Update<>(
                         registry.keys.get(index),
                         EndpointStates.NONE,
                         Replicator.writeLocal(),
-                        states -> states.with(some)),
+                        states -> states.with(keyEntries)),
                 getSelf()));
     }
 
@@ -233,7 +233,8 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
         registries.forEach((actor, registry) -> {
             // Marking a superseded entry as stopped could make it win over the running node of another host.
             for (var entry : states.entries().values()) {
-                registry.running.computeIfPresent(entry.node(), (node, own) -> entry.isNewerThan(own) ? null : own);
+                registry.running.computeIfPresent(
+                        entry.node(), (node, runningEntry) -> entry.isNewerThan(runningEntry) ? null : runningEntry);
             }
             actor.tell(new HostRegistry.Replicated(states), getSelf());
         });
@@ -371,8 +372,8 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
         if (reply instanceof Replicator.GetFailure) {
             read(reply.key(), Replicator.readLocal(), reader);
         } else {
-            var states = reply instanceof Replicator.GetSuccess<?> found
-                    ? (EndpointStates) found.dataValue()
+            var states = reply instanceof Replicator.GetSuccess<?> success
+                    ? (EndpointStates) success.dataValue()
                     : EndpointStates.NONE;
             reader.registry().tell(reader.reply().apply(states), getSelf());
         }

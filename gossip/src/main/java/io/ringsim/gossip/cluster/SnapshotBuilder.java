@@ -68,9 +68,9 @@ final class SnapshotBuilder {
 
     /** Returns the last snapshot with every node marked as changed, for a newly registered node. */
     MembershipSnapshot current() {
-        var all = new BitSet();
-        last.table().forEach(state -> all.set(state.number()));
-        return new MembershipSnapshot(last.table(), all, new BitSet(), last.members(), last.down());
+        var allNumbers = new BitSet();
+        last.table().forEach(state -> allNumbers.set(state.number()));
+        return new MembershipSnapshot(last.table(), allNumbers, new BitSet(), last.members(), last.down());
     }
 
     List<NodeId> newlyDownJoiners() {

@@ -25,9 +25,9 @@ final class EvictedNodes {
 
     /** Returns the eviction notice to send to the state's node, or empty if the state is newer than any eviction. */
     Optional<ClusterMessage.Forgotten> evictionNotice(AnnouncedState state) {
-        var known = evicted.get(state.number());
-        return known == null || state.endpoint().isNewerThan(known)
+        var evictedEndpoint = evicted.get(state.number());
+        return evictedEndpoint == null || state.endpoint().isNewerThan(evictedEndpoint)
                 ? Optional.empty()
-                : Optional.of(new ClusterMessage.Forgotten(known.generation(), known.version()));
+                : Optional.of(new ClusterMessage.Forgotten(evictedEndpoint.generation(), evictedEndpoint.version()));
     }
 }

@@ -146,26 +146,28 @@ final class Member extends AbstractBehavior<Member.Message>
                         ClusterMessage.CHANNEL,
                         Inbox.ofDatagrams((from, message) -> actor.tell(new Received(from, message))));
         layer.started(row);
-        var known = layer.preloaded(row.number, self.generation());
+        var preloadedTable = layer.preloaded(row.number, self.generation());
         // On an empty disk, a restart in the first second has the generation of the preloaded process.
-        var own = isNewcomer ? null : known.state(row.number);
-        if (own != null) {
-            self = own;
+        var preloadedSelf = isNewcomer ? null : preloadedTable.state(row.number);
+        if (preloadedSelf != null) {
+            self = preloadedSelf;
             announced = true;
-            row.members.or(known.numbers());
+            row.members.or(preloadedTable.numbers());
             row.members.clear(row.number);
             layer.preloadedNotNormal().forEach(this::onStateAccepted);
-            layer.setTable(row, known);
+            layer.setTable(row, preloadedTable);
         } else {
             savedPeers = start.savedPeers(self.endpoint());
         }
-        if (own != null && start.savedMembers().size() == known.size()) {
-            listener.omitSavedPeers(own.endpoint());
+        if (preloadedSelf != null && start.savedMembers().size() == preloadedTable.size()) {
+            listener.omitSavedPeers(preloadedSelf.endpoint());
         }
-        if (own != null || contacts.isEmpty() || settings.contactPoints().contains(row.node)) {
+        if (preloadedSelf != null
+                || contacts.isEmpty()
+                || settings.contactPoints().contains(row.node)) {
             join();
         }
-        if (own != null || contacts.isEmpty()) {
+        if (preloadedSelf != null || contacts.isEmpty()) {
             completeDiscovery();
         }
         return contact();
@@ -214,8 +216,8 @@ final class Member extends AbstractBehavior<Member.Message>
      */
     private Behavior<Message> contact() {
         unconfirmed.removeIf(saved -> {
-            var known = row.table.state(saved.number());
-            return known == null || known.isNewerThan(saved);
+            var knownState = row.table.state(saved.number());
+            return knownState == null || knownState.isNewerThan(saved);
         });
         boolean isAlone = !row.joined || row.reachable().isEmpty();
         var targets = new LinkedHashSet<NodeId>(isAlone ? contacts : List.of());
@@ -250,10 +252,10 @@ final class Member extends AbstractBehavior<Member.Message>
     }
 
     @Override
-    public Behavior<Message> onAnnounceSchema(Membership.AnnounceSchema known) {
+    public Behavior<Message> onAnnounceSchema(Membership.AnnounceSchema announcement) {
         var last = self.endpoint();
-        if (!known.schema().equals(last.schema())) {
-            updateEndpoint(last.withSchema(self.version() + 1, known.schema()));
+        if (!announcement.schema().equals(last.schema())) {
+            updateEndpoint(last.withSchema(self.version() + 1, announcement.schema()));
         }
         return this;
     }
@@ -439,8 +441,8 @@ final class Member extends AbstractBehavior<Member.Message>
 
     private void onStateAccepted(AnnouncedState state) {
         int number = state.number();
-        var known = row.table.state(number);
-        if (known == null || state.endpoint().isNewerThan(known.endpoint())) {
+        var knownState = row.table.state(number);
+        if (knownState == null || state.endpoint().isNewerThan(knownState.endpoint())) {
             listener.markChanged(number);
         }
         if (number == row.number) {

@@ -118,9 +118,9 @@ final class MemberState {
 
     /** Returns the peers to report as down: the unreachable and the hibernating ones. */
     BitSet markedDown() {
-        var all = (BitSet) down.clone();
-        all.or(hibernating);
-        return all;
+        var downOrHibernating = (BitSet) down.clone();
+        downOrHibernating.or(hibernating);
+        return downOrHibernating;
     }
 
     /** Returns the active peers that are not considered unreachable. */

@@ -143,9 +143,9 @@ public final class SimulatedClusterLayer implements SimulatedMembershipLayer {
     }
 
     int number(NodeId node) {
-        var known = numbers.get(node);
-        if (known != null) {
-            return known;
+        var existingNumber = numbers.get(node);
+        if (existingNumber != null) {
+            return existingNumber;
         }
         int next = nodes.size();
         numbers.put(node, next);

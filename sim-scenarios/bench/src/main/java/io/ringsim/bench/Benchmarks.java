@@ -57,7 +57,7 @@ public final class Benchmarks implements BenchCommand.Provider {
         var name = request.name();
         var names = benches.stream().map(Bench::name).toList();
         var bench = benches.stream()
-                .filter(any -> any.name().equals(name))
+                .filter(candidate -> candidate.name().equals(name))
                 .findFirst()
                 .orElseThrow(() ->
                         BadInputException.in("NAME", "unknown benchmark " + name, Suggestion.remedy(name, names)));

@@ -138,9 +138,9 @@ final class CdsTrainingRun {
      */
     private static String await(RunningCommand command, Pattern pattern) throws InterruptedException {
         for (int i = 0; i < TIMEOUT.toMillis() / 20 && command.thread.isAlive(); i++) {
-            var found = pattern.matcher(command.output());
-            if (found.find()) {
-                return found.group();
+            var matcher = pattern.matcher(command.output());
+            if (matcher.find()) {
+                return matcher.group();
             }
             Thread.sleep(20);
         }
@@ -157,12 +157,12 @@ final class CdsTrainingRun {
     }
 
     private static void delete(Path folder) throws IOException {
-        List<Path> all;
+        List<Path> paths;
         try (var walk = Files.walk(folder)) {
-            all = walk.sorted(Comparator.reverseOrder()).toList();
+            paths = walk.sorted(Comparator.reverseOrder()).toList();
         }
-        for (var each : all) {
-            Files.deleteIfExists(each);
+        for (var path : paths) {
+            Files.deleteIfExists(path);
         }
     }
 }

@@ -197,7 +197,7 @@ public final class Commands {
         line.setAbbreviatedOptionsAllowed(false);
         line.setColorScheme(CommandLine.Help.defaultColorScheme(
                 shell.terminal().outIsTerminal() && shell.terminal().color() ? Ansi.ON : Ansi.OFF));
-        line.setParameterExceptionHandler((error, given) -> reportInvalidArguments(error, shell));
+        line.setParameterExceptionHandler((error, arguments) -> reportInvalidArguments(error, shell));
         line.setExecutionExceptionHandler((failure, command, parsed) -> handleFailure(failure, command, shell));
         line.setExecutionStrategy(parsed -> executeWithPlugins(parsed, shell));
         addPluginOption(line);
@@ -340,8 +340,8 @@ public final class Commands {
                     && (problem.file().startsWith("--") || problem.file().startsWith("KEY"));
             shell.printErr((isArgument ? name + ": " : "") + problem);
         }
-        int more = bad.count() - bad.problems().size();
-        shell.printErr((more > 0 ? "... and " + more + " more\n" : "") + bad.count() + " error"
+        int omitted = bad.count() - bad.problems().size();
+        shell.printErr((omitted > 0 ? "... and " + omitted + " more\n" : "") + bad.count() + " error"
                 + (bad.count() == 1 ? "" : "s") + ", nothing was done");
         return ExitCode.BAD_INPUT;
     }

@@ -47,9 +47,9 @@ final class UsageErrors {
             return "unknown option " + option
                     + Suggestion.closest(option, spec.optionsMap().keySet())
                             .or(() -> spec.optionsMap().keySet().stream()
-                                    .filter(known -> known.startsWith(option))
+                                    .filter(candidate -> candidate.startsWith(option))
                                     .findFirst())
-                            .map(known -> "; did you mean " + known + "?")
+                            .map(suggestion -> "; did you mean " + suggestion + "?")
                             .orElse("");
         }
         return spec.subcommands().isEmpty() || !spec.positionalParameters().isEmpty()

@@ -156,7 +156,7 @@ public final class Console {
                 case "HELP", "?" ->
                     Optional.of(HELP
                             + target.commands().stream()
-                                    .map(each -> "\n  " + each)
+                                    .map(usage -> "\n  " + usage)
                                     .reduce("", String::concat));
                 case "EXIT", "QUIT" -> {
                     hasExited = true;
@@ -208,10 +208,10 @@ public final class Console {
         return "Serial consistency level is " + settings.serial();
     }
 
-    private static String oneOf(List<String> known, List<String> words) throws CommandException {
+    private static String oneOf(List<String> levels, List<String> words) throws CommandException {
         var word = String.join(" ", words).toUpperCase(Locale.ROOT);
-        if (!known.contains(word)) {
-            throw new CommandException("unknown consistency level " + word + "; " + Suggestion.remedy(word, known));
+        if (!levels.contains(word)) {
+            throw new CommandException("unknown consistency level " + word + "; " + Suggestion.remedy(word, levels));
         }
         return word;
     }
@@ -238,7 +238,7 @@ public final class Console {
             sourceDepth--;
             return Optional.of("");
         } catch (IOException unreadable) {
-            throw new CommandException("SOURCE: cannot read " + name + "; check the path and permissions");
+            throw new CommandException("SOURCE: cannot read " + name + "; check the path and permissions", unreadable);
         }
     }
 
@@ -289,9 +289,7 @@ public final class Console {
             out.println(
                     value == null
                             ? ""
-                            : java.nio.charset.StandardCharsets.UTF_8
-                                    .decode(value.duplicate())
-                                    .toString());
+                            : StandardCharsets.UTF_8.decode(value.duplicate()).toString());
         });
     }
 }

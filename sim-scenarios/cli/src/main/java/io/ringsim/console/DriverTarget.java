@@ -56,7 +56,7 @@ public final class DriverTarget implements Target {
                 .withClass(DefaultDriverOption.LOAD_BALANCING_POLICY_CLASS, DcInferringLoadBalancingPolicy.class)
                 .build();
         var builder = CqlSession.builder().addContactPoint(address).withConfigLoader(config);
-        login.ifPresent(given -> builder.withAuthCredentials(given.user(), given.password()));
+        login.ifPresent(credentials -> builder.withAuthCredentials(credentials.user(), credentials.password()));
         tls.ifPresent(builder::withSslContext);
         try {
             var session = builder.build();
@@ -67,8 +67,8 @@ public final class DriverTarget implements Target {
     }
 
     private static String connectFailureReason(DriverException failed, InetSocketAddress address) {
-        return failed instanceof AllNodesFailedException all
-                ? all.getAllErrors().values().stream()
+        return failed instanceof AllNodesFailedException allFailed
+                ? allFailed.getAllErrors().values().stream()
                         .flatMap(List::stream)
                         .flatMap(error -> Stream.iterate(error, Objects::nonNull, Throwable::getCause))
                         .filter(error -> error instanceof AuthenticationException || error instanceof SSLException)
@@ -99,8 +99,8 @@ public final class DriverTarget implements Target {
     }
 
     private static String reason(DriverException failed) {
-        if (failed instanceof AllNodesFailedException all) {
-            return all.getAllErrors().values().stream()
+        if (failed instanceof AllNodesFailedException allFailed) {
+            return allFailed.getAllErrors().values().stream()
                     .flatMap(List::stream)
                     .findFirst()
                     .map(error -> String.valueOf(error.getMessage()))

@@ -24,7 +24,7 @@ final class RowPrinter {
         var columns = reply.columns();
         var names = columns.stream().map(Column::name).toList();
         var isNumber =
-                columns.stream().map(each -> CellText.isNumber(each.type())).toList();
+                columns.stream().map(column -> CellText.isNumber(column.type())).toList();
         var widths = names.stream().map(String::length).collect(Collectors.toCollection(ArrayList::new));
         int count = 0;
         while (count == 0 || reply.rows().hasNext()) {

@@ -137,7 +137,7 @@ public final class SimulatedTarget implements Target {
                 design.members(),
                 Stream.concat(
                                 design.keyspaces().stream()
-                                        .filter(own -> !own.name().equals(keyspace.name())),
+                                        .filter(existing -> !existing.name().equals(keyspace.name())),
                                 Stream.of(keyspace))
                         .toList(),
                 List.of(),
@@ -192,9 +192,9 @@ public final class SimulatedTarget implements Target {
             }
             return reply(answer, trace.map(this::finishTrace));
         } catch (CqlError refused) {
-            throw new CommandException(refused.response().message);
+            throw new CommandException(refused.response().message, refused);
         } catch (SyntaxError invalid) {
-            throw new CommandException(String.valueOf(invalid.getMessage()));
+            throw new CommandException(String.valueOf(invalid.getMessage()), invalid);
         }
     }
 
@@ -308,7 +308,7 @@ public final class SimulatedTarget implements Target {
                 default -> Optional.empty();
             };
         } catch (MalformedTextException invalid) {
-            throw new CommandException(String.valueOf(invalid.getMessage()) + "; use for example ADVANCE 10s");
+            throw new CommandException(String.valueOf(invalid.getMessage()) + "; use for example ADVANCE 10s", invalid);
         }
     }
 
@@ -318,7 +318,7 @@ public final class SimulatedTarget implements Target {
                 return names.stream().map(ring::node).toList();
             }
         } catch (IllegalArgumentException unknown) {
-            throw new CommandException(String.valueOf(unknown.getMessage()));
+            throw new CommandException(String.valueOf(unknown.getMessage()), unknown);
         }
         throw new CommandException("specify a node, such as " + coordinator);
     }
@@ -375,7 +375,7 @@ public final class SimulatedTarget implements Target {
             return ring.add(
                     id, location, ring.newTokens().allocate(allocator, id, location, count, List.of(), any -> false));
         } catch (IllegalArgumentException invalid) {
-            throw new CommandException(String.valueOf(invalid.getMessage()));
+            throw new CommandException(String.valueOf(invalid.getMessage()), invalid);
         }
     }
 

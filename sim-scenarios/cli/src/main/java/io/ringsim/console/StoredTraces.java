@@ -105,8 +105,9 @@ final class StoredTraces {
 
     /** Formats an address with its port, because several nodes may share one IP address. */
     private static String address(@Nullable InetSocketAddress source) {
-        return source == null
-                ? ""
-                : source.getAddress().getHostAddress() + (source.getPort() == 0 ? "" : ":" + source.getPort());
+        if (source == null) {
+            return "";
+        }
+        return source.getAddress().getHostAddress() + (source.getPort() == 0 ? "" : ":" + source.getPort());
     }
 }

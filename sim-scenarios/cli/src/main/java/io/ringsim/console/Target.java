@@ -74,6 +74,10 @@ public interface Target extends AutoCloseable {
         public CommandException(String reason) {
             super(reason, null, false, false);
         }
+
+        CommandException(String reason, Throwable cause) {
+            super(reason, cause, false, false);
+        }
     }
 
     /** Returns a one-line description of the ring, which the shell prints at startup. */

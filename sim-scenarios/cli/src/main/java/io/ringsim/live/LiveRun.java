@@ -348,9 +348,9 @@ public final class LiveRun {
         }
 
         @Override
-        public void onStart(List<NodeRun> all) {
-            record.onStart(all);
-            all.forEach(node -> nodes.put(node.node(), node));
+        public void onStart(List<NodeRun> nodeRuns) {
+            record.onStart(nodeRuns);
+            nodeRuns.forEach(node -> nodes.put(node.node(), node));
         }
 
         @Override
@@ -426,11 +426,11 @@ public final class LiveRun {
         }
 
         private RunResult undecided(Duration time) {
-            var all = new LinkedHashMap<>(nodes);
+            var runsByNode = new LinkedHashMap<>(nodes);
             ring.ifPresent(started -> started.nodes()
-                    .forEach(node -> all.computeIfAbsent(
+                    .forEach(node -> runsByNode.computeIfAbsent(
                             node.id(), id -> new NodeRun(id, node.location(), node.tokens(), "", true, 0, 0, 0, 0))));
-            return RunResult.undecided(scenario.name(), scenario.seed(), "", time, List.copyOf(all.values()));
+            return RunResult.undecided(scenario.name(), scenario.seed(), "", time, List.copyOf(runsByNode.values()));
         }
 
         private View view(RunResult result, long events, boolean idle) {

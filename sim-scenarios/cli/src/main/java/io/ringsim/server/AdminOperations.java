@@ -161,9 +161,9 @@ final class AdminOperations {
         if (arguments.containsKey("node")) {
             return List.of(new NodeId(arguments.get("node")));
         }
-        var all = hostedNodes();
-        var present = all.stream().filter(this::isInRing).toList();
-        return (present.isEmpty() ? all : present)
+        var hosted = hostedNodes();
+        var present = hosted.stream().filter(this::isInRing).toList();
+        return (present.isEmpty() ? hosted : present)
                 .stream().map(HostedNode::node).toList();
     }
 
@@ -193,7 +193,7 @@ final class AdminOperations {
         // A node has no automatic snapshot of a table without local data.
         var listed = HostSnapshots.of(host, nodes);
         var holders = requests.stream()
-                .filter(each -> !listed.lacks(each.node(), arguments.getOrDefault("tag", "")))
+                .filter(target -> !listed.lacks(target.node(), arguments.getOrDefault("tag", "")))
                 .toList();
         if (!holders.isEmpty() && holders.get(0) instanceof LoadSnapshot load) {
             stream(
@@ -222,18 +222,18 @@ final class AdminOperations {
         var keyspaces = live.from().isEmpty()
                 ? List.of(arguments.getOrDefault("keyspace", ""))
                 : live.keyspaces().stream().map(Keyspace::name).toList();
-        var known = new FormValues(live.partitioner(), datacenters, keyspaces);
+        var formValues = new FormValues(live.partitioner(), datacenters, keyspaces);
         var values = new TreeMap<String, String>();
         for (var field : form.fields()) {
             var text = arguments.get(field.name());
             if (text != null) {
-                values.put(field.name(), known.validate(field, text));
+                values.put(field.name(), formValues.validate(field, text));
             } else if (field.isRequired()) {
                 throw new MalformedTextException(
                         field.option() + " is missing", "use for example " + field.option() + " " + field.example());
             }
         }
-        return known.read(form, node, values);
+        return formValues.read(form, node, values);
     }
 
     private void drain(HttpResponder response) throws IOException {
@@ -349,18 +349,18 @@ final class AdminOperations {
 
     /** Parses the query string of a URL. The values of a repeated parameter are joined with commas. */
     private static Map<String, String> arguments(@Nullable String query) {
-        var all = new TreeMap<String, String>();
+        var parameters = new TreeMap<String, String>();
         for (var pair : query == null ? new String[0] : query.split("&", -1)) {
             int equals = pair.indexOf('=');
             if (equals > 0) {
-                all.merge(
+                parameters.merge(
                         pair.substring(0, equals),
                         URLDecoder.decode(pair.substring(equals + 1), StandardCharsets.UTF_8),
                         (first, next) -> first + "," + next);
             } else if (!pair.isEmpty()) {
-                all.putIfAbsent(pair, "");
+                parameters.putIfAbsent(pair, "");
             }
         }
-        return all;
+        return parameters;
     }
 }

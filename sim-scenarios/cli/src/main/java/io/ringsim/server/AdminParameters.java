@@ -18,8 +18,8 @@ public final class AdminParameters {
 
     /** Returns a new map from the name of each operation to the names of its parameters. */
     public static SortedMap<String, SortedSet<String>> byOperation() {
-        var all = new TreeMap<String, SortedSet<String>>();
-        Function<String, SortedSet<String>> of = name -> all.computeIfAbsent(name, any -> new TreeSet<>());
+        var byOperation = new TreeMap<String, SortedSet<String>>();
+        Function<String, SortedSet<String>> of = name -> byOperation.computeIfAbsent(name, any -> new TreeSet<>());
         for (var form : RequestForms.ALL) {
             of.apply(form.name()).add("node");
             form.fields().forEach(field -> of.apply(form.name()).add(field.name()));
@@ -27,11 +27,11 @@ public final class AdminParameters {
         for (var test : TestOperation.values()) {
             of.apply(test.toString()).addAll(test.parameters());
         }
-        all.put("init", new TreeSet<>());
+        byOperation.put("init", new TreeSet<>());
         List.of("accept", "cancel", "snapshots").forEach(name -> of.apply(name).add("node"));
         List.of("leave", "remove").forEach(name -> of.apply(name).add("force"));
         of.apply("load-snapshot").add("directory");
-        return all;
+        return byOperation;
     }
 
     /** Returns the remedy for a rejected parameter, given the accepted ones as the user writes them. */

@@ -125,7 +125,7 @@ final class AdminServer implements Closeable {
                 response.sendPage(path, () -> new HttpPage(200, PrometheusExporter.CONTENT_TYPE, metrics()));
             default -> {
                 var page = Arrays.stream(StatusPage.values())
-                        .filter(each -> each.path().equals(path))
+                        .filter(candidate -> candidate.path().equals(path))
                         .findFirst();
                 if (page.isEmpty()) {
                     response.sendText(
@@ -156,8 +156,8 @@ final class AdminServer implements Closeable {
     /** Returns the page {@code /ready}: the verdict with its reason, and then the other problems of the host's nodes. */
     static HttpPage ready(LiveRing ring) {
         var notReadyReason = Readiness.notReadyReason(ring);
-        var text =
-                new StringBuilder(notReadyReason.map(why -> "not ready: " + why).orElse("ready"));
+        var text = new StringBuilder(
+                notReadyReason.map(reason -> "not ready: " + reason).orElse("ready"));
         ring.host().nodes().stream()
                 .filter(HostedNode::isSettled)
                 // The reason may already quote the problem.

@@ -41,7 +41,8 @@ final class GossipInfo {
         record Page(String schema, List<Map<String, Object>> endpoints) {}
         var rows = ring.gossip().isEmpty()
                 ? ring.host().endpoints().stream()
-                        .map(each -> row(each.node(), each.generation(), each.version(), Optional.of(each)))
+                        .map(endpoint ->
+                                row(endpoint.node(), endpoint.generation(), endpoint.version(), Optional.of(endpoint)))
                 : ring.gossip().stream().map(GossipInfo::row);
         return Json.pretty(new Page("ringsim/live-gossipinfo/1", rows.toList()));
     }

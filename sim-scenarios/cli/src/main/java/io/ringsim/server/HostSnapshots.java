@@ -50,10 +50,11 @@ record HostSnapshots(SortedMap<NodeId, Snapshots.Found> byNode, List<String> pro
 
     /** Returns whether the node's snapshots are known, and none has the name. */
     boolean lacks(NodeId node, String name) {
-        var own = byNode.get(node);
-        return own != null
-                && own.problems().isEmpty()
-                && own.snapshots().stream().noneMatch(each -> each.spec().name().equals(name));
+        var listing = byNode.get(node);
+        return listing != null
+                && listing.problems().isEmpty()
+                && listing.snapshots().stream()
+                        .noneMatch(snapshot -> snapshot.spec().name().equals(name));
     }
 
     /**
@@ -67,29 +68,30 @@ record HostSnapshots(SortedMap<NodeId, Snapshots.Found> byNode, List<String> pro
         var warning = new Operation.Step("Warning: this node has no snapshot " + name
                 + "; if it had rows, load the snapshots of their other replicas");
         skipped.forEach(node -> steps.accept(new Node.OperationProgressed(node, load, warning)));
-        var found = byNode.values().stream()
-                .flatMap(own -> own.snapshots().stream())
+        var snapshots = byNode.values().stream()
+                .flatMap(listing -> listing.snapshots().stream())
                 .toList();
-        return new Operation.Completed(List.of(), load.missing(found, skipped, ring.keyspaces(), ring.members()));
+        return new Operation.Completed(List.of(), load.missing(snapshots, skipped, ring.keyspaces(), ring.members()));
     }
 
     /** Returns the outcome of the operation {@code snapshots}, as one line of JSON. */
     String json() {
-        var all = new ArrayList<SnapshotJson>();
-        byNode.forEach((node, own) -> own.snapshots()
-                .forEach(each -> all.add(new SnapshotJson(
-                        each.spec().name(),
+        var snapshots = new ArrayList<SnapshotJson>();
+        byNode.forEach((node, listing) -> listing.snapshots()
+                .forEach(snapshot -> snapshots.add(new SnapshotJson(
+                        snapshot.spec().name(),
                         node.value(),
-                        node + "/" + each.directory(),
-                        Instant.ofEpochMilli(each.manifest().createdMillis()).toString(),
-                        each.manifest().expires().map(Instant::toString),
-                        each.manifest().bytes(),
-                        each.manifest().tables().stream()
+                        node + "/" + snapshot.directory(),
+                        Instant.ofEpochMilli(snapshot.manifest().createdMillis())
+                                .toString(),
+                        snapshot.manifest().expires().map(Instant::toString),
+                        snapshot.manifest().bytes(),
+                        snapshot.manifest().tables().stream()
                                 .map(files -> files.table().toString())
                                 .toList()))));
         return Outcomes.json(
                 problems.isEmpty() ? "completed" : "failed",
                 String.join("; ", problems),
-                Collections.singletonMap("snapshots", all));
+                Collections.singletonMap("snapshots", snapshots));
     }
 }

@@ -91,7 +91,9 @@ final class ObservedRingHistory {
             restart(at, seen);
         }
         seen.forEach((id, node) -> compare(Optional.ofNullable(nodes.get(id)), node));
-        nodes.values().stream().filter(known -> !seen.containsKey(known.node())).forEach(this::recordDeparture);
+        nodes.values().stream()
+                .filter(previous -> !seen.containsKey(previous.node()))
+                .forEach(this::recordDeparture);
         nodes = seen;
         record.onStreams(at.minus(startTime), sessions.activeStreams());
     }
@@ -137,7 +139,7 @@ final class ObservedRingHistory {
     }
 
     private void compare(Optional<NodeRun> before, NodeRun node) {
-        if (before.filter(known -> known.state().equals(node.state())).isEmpty()) {
+        if (before.filter(previous -> previous.state().equals(node.state())).isEmpty()) {
             var tokens = node.tokens().stream().map(Object::toString).toList();
             write(new RunEvent.StateChanged(elapsed(), node.node(), Mode.valueOf(node.state()), tokens, "", ""));
         }

@@ -42,7 +42,7 @@ final class PrometheusExporter {
 
     private static final PrometheusRegistry JVM = jvmMetrics();
 
-    private final MetricSnapshots.Builder all = MetricSnapshots.builder();
+    private final MetricSnapshots.Builder metricSnapshots = MetricSnapshots.builder();
     private final HostMetrics hostMetrics;
 
     private PrometheusExporter(HostMetrics hostMetrics) {
@@ -58,8 +58,8 @@ final class PrometheusExporter {
         exporter.addAssertions();
         exporter.addCertificates(certificates);
         MetadataSummary.of(ring).ifPresent(exporter::addMetadata);
-        JVM.scrape().forEach(exporter.all::metricSnapshot);
-        requests.collect().forEach(exporter.all::metricSnapshot);
+        JVM.scrape().forEach(exporter.metricSnapshots::metricSnapshot);
+        requests.collect().forEach(exporter.metricSnapshots::metricSnapshot);
         return exporter.text();
     }
 
@@ -90,7 +90,7 @@ final class PrometheusExporter {
         for (var rule : Assertion.values()) {
             counter.dataPoint(count(Labels.of("assertion", rule.toString()), (double) rule.failures()));
         }
-        all.metricSnapshot(counter.build());
+        metricSnapshots.metricSnapshot(counter.build());
     }
 
     private void addCertificates(SortedMap<String, Instant> expiries) {
@@ -199,13 +199,13 @@ final class PrometheusExporter {
     private void addStreams() {
         var streams = hostMetrics.streams();
         gauge("streams_active", "Active stream sessions", streams.active());
-        all.metricSnapshot(CounterSnapshot.builder()
+        metricSnapshots.metricSnapshot(CounterSnapshot.builder()
                 .name("ringsim_streams")
                 .help("Finished stream sessions by outcome")
                 .dataPoint(count(Labels.of("outcome", "completed"), (double) streams.completed()))
                 .dataPoint(count(Labels.of("outcome", "failed"), (double) streams.failed()))
                 .build());
-        all.metricSnapshot(CounterSnapshot.builder()
+        metricSnapshots.metricSnapshot(CounterSnapshot.builder()
                 .name("ringsim_streamed_bytes")
                 .help("Bytes of files streamed to and from other nodes")
                 .dataPoint(count(Labels.of("direction", "received"), (double) streams.receivedBytes()))
@@ -214,7 +214,7 @@ final class PrometheusExporter {
     }
 
     private void gauge(String name, String help, long value) {
-        all.metricSnapshot(GaugeSnapshot.builder()
+        metricSnapshots.metricSnapshot(GaugeSnapshot.builder()
                 .name("ringsim_" + name)
                 .help(help)
                 .dataPoint(
@@ -233,7 +233,7 @@ final class PrometheusExporter {
         var gauge = GaugeSnapshot.builder().name("ringsim_" + name).help(help);
         values.forEach((key, value) -> gauge.dataPoint(
                 new GaugeDataPointSnapshot(value.doubleValue(), Labels.of(label, key.toString()), null)));
-        all.metricSnapshot(gauge.build());
+        metricSnapshots.metricSnapshot(gauge.build());
     }
 
     private void counters(String name, String help, ToDoubleFunction<Store> value) {
@@ -244,7 +244,7 @@ final class PrometheusExporter {
                 .stores()
                 .forEach((node, store) ->
                         counter.dataPoint(count(Labels.of("node", node.value()), value.applyAsDouble(store))));
-        all.metricSnapshot(counter.build());
+        metricSnapshots.metricSnapshot(counter.build());
     }
 
     private static CounterDataPointSnapshot count(Labels labels, double value) {
@@ -258,7 +258,7 @@ final class PrometheusExporter {
     private String text() {
         var bytes = new ByteArrayOutputStream();
         try {
-            TEXT.write(bytes, all.build());
+            TEXT.write(bytes, metricSnapshots.build());
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }

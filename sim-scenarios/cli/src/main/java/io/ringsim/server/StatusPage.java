@@ -166,10 +166,10 @@ public enum StatusPage {
                     long transferredBytes,
                     List<FileRow> files) {}
             record Page(String schema, Map<NodeId, String> modes, List<String> streams, List<Row> transfers) {}
-            var rows = ring.host().metrics().streams().transfers().stream().map(own -> {
-                var transfer = own.transfer();
+            var rows = ring.host().metrics().streams().transfers().stream().map(nodeTransfer -> {
+                var transfer = nodeTransfer.transfer();
                 return new Row(
-                        own.node(),
+                        nodeTransfer.node(),
                         transfer.plan(),
                         transfer.peer(),
                         transfer.direction() == Direction.RECEIVED ? "receiving" : "sending",

@@ -153,7 +153,8 @@ public final class StorageConfHost {
                 case COMMIT_LOG_ROTATION -> Integer.toString(conf.segmentSize() / MIB);
                 default -> conf.text(element);
             };
-            line(text, element.xml(), value.isEmpty() ? "(none)" : value + (conf.isSet(element) ? "" : " (default)"));
+            String defaultMark = conf.isSet(element) ? "" : " (default)";
+            line(text, element.xml(), value.isEmpty() ? "(none)" : value + defaultMark);
         }
         var settings = host.settings();
         line(
@@ -187,19 +188,25 @@ public final class StorageConfHost {
             return Source.of(file.toString(), Source.text(file, Source.MAX_SETTINGS_BYTES));
         } catch (IOException unreadable) {
             throw BadInputException.in(
-                    file.toString(), "cannot be read", Source.remedy(file, "specify the path of a storage-conf.xml"));
+                    file.toString(),
+                    "cannot be read",
+                    Source.remedy(file, "specify the path of a storage-conf.xml"),
+                    unreadable);
         }
     }
 
     /** Returns the IPv4 address of a name, or of this machine if the name is empty. Reports an error if there is none. */
     private Optional<InetAddress> resolve(String name, SourceSpan place) {
         try {
-            var found = name.isEmpty() ? List.of(InetAddress.getLocalHost()) : List.of(InetAddress.getAllByName(name));
-            var first = found.stream().filter(Inet4Address.class::isInstance).findFirst();
+            var addresses =
+                    name.isEmpty() ? List.of(InetAddress.getLocalHost()) : List.of(InetAddress.getAllByName(name));
+            var first =
+                    addresses.stream().filter(Inet4Address.class::isInstance).findFirst();
             if (first.isEmpty()) {
                 problems.error(
                         place,
-                        "'" + found.get(0).getHostAddress() + "' is not an IPv4 address, which EndPointSnitch needs",
+                        "'" + addresses.get(0).getHostAddress()
+                                + "' is not an IPv4 address, which EndPointSnitch needs",
                         "use an address such as 10.0.0.1");
             }
             return first;
@@ -217,11 +224,11 @@ public final class StorageConfHost {
     private void resolveSeeds(boolean listensOnLoopback) {
         var remote = new ArrayList<String>();
         for (var seed : conf.seeds()) {
-            resolve(seed.text(), seed.place()).ifPresent(found -> {
-                if (!seeds.contains(found.getHostAddress())) {
-                    seeds.add(found.getHostAddress());
+            resolve(seed.text(), seed.place()).ifPresent(seedAddress -> {
+                if (!seeds.contains(seedAddress.getHostAddress())) {
+                    seeds.add(seedAddress.getHostAddress());
                 }
-                if (!found.isLoopbackAddress()) {
+                if (!seedAddress.isLoopbackAddress()) {
                     remote.add(seed.text());
                 }
             });

@@ -145,7 +145,7 @@ final class TestControls {
         var name = required("effect", "timeout");
         var effects = List.of(StatementRule.Effect.values());
         var effect = effects.stream()
-                .filter(each -> each.toString().equals(name))
+                .filter(candidate -> candidate.toString().equals(name))
                 .findFirst()
                 .orElseThrow(
                         () -> new MalformedTextException("unknown effect '" + name + "'", "use one of " + effects));

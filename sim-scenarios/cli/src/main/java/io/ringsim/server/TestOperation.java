@@ -38,7 +38,7 @@ public enum TestOperation {
     /** Returns the operation with a name such as {@code add-rule}. */
     public static Optional<TestOperation> named(String name) {
         return Arrays.stream(values())
-                .filter(each -> each.toString().equals(name))
+                .filter(operation -> operation.toString().equals(name))
                 .findFirst();
     }
 

@@ -160,13 +160,12 @@ final class CqlListeners {
 
     /** Returns whether a node's server listens: completed, failed with the reason, or empty while the server starts. */
     Optional<Operation.Outcome> outcome(NodeId node) {
-        return Optional.ofNullable(results.get(node))
-                .map(result -> result instanceof CqlServer.Closed closed
-                        ? new Operation.Failed(
-                                closed.isBindFailure() ? Operation.Cause.CANNOT_BIND : Operation.Cause.OTHER,
-                                node + " cannot listen: " + closed.reason(),
-                                List.of())
-                        : new Operation.Completed(List.of()));
+        var result = results.get(node);
+        if (result instanceof CqlServer.Closed closed) {
+            var cause = closed.isBindFailure() ? Operation.Cause.CANNOT_BIND : Operation.Cause.OTHER;
+            return Optional.of(new Operation.Failed(cause, node + " cannot listen: " + closed.reason(), List.of()));
+        }
+        return result == null ? Optional.empty() : Optional.of(new Operation.Completed(List.of()));
     }
 
     /** Returns the address at which clients reach a node whose server listens. */

@@ -43,8 +43,8 @@ public record DataDirectories(List<Path> data, Optional<Path> commitLog) {
     }
 
     private List<Path> others() {
-        var all = absolute();
-        return all.subList(1, all.size());
+        var paths = absolute();
+        return paths.subList(1, paths.size());
     }
 
     /**

@@ -38,6 +38,10 @@ public final class DataFormat {
         public Unsupported(String message) {
             super(message);
         }
+
+        Unsupported(String message, Throwable cause) {
+            super(message, cause);
+        }
     }
 
     private DataFormat() {}

@@ -70,11 +70,11 @@ final class DeclaredTables {
 
     /** Returns a stage that completes when all declared tables exist. */
     synchronized CompletionStage<Done> ensureAll() {
-        CompletionStage<Done> all = CompletableFuture.completedFuture(Done.getInstance());
+        CompletionStage<Done> ensured = CompletableFuture.completedFuture(Done.getInstance());
         for (var table : declared.keySet()) {
-            all = all.thenCompose(previous -> ensure(table));
+            ensured = ensured.thenCompose(previous -> ensure(table));
         }
-        return all;
+        return ensured;
     }
 
     /** Returns a stage that completes when the table exists, or at once if it is not declared. The next call repeats a failed attempt. */

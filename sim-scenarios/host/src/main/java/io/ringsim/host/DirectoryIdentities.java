@@ -110,8 +110,8 @@ public final class DirectoryIdentities {
         parseCatalog();
         var roots = disks.roots(settings.directory());
         for (var root : roots) {
-            var own = new HostDisks.NodeDisk(root.disks().ofHost(), () -> 0);
-            places.add(new Place(HOST, root.path(), own, "", roots.indexOf(root) > 0));
+            var hostDisk = new HostDisks.NodeDisk(root.disks().ofHost(), () -> 0);
+            places.add(new Place(HOST, root.path(), hostDisk, "", roots.indexOf(root) > 0));
             for (var node : nodes(settings, disks)) {
                 var path = root.path().resolve(node.value());
                 var disk = root.disks().of(node);
@@ -181,14 +181,16 @@ public final class DirectoryIdentities {
      * next one. Only a node that has left the ring deletes them all.
      */
     private boolean hasLostLog(String node) throws IOException {
-        var own = places.stream().filter(place -> place.owner().equals(node)).toList();
-        for (var place : own) {
+        var nodePlaces =
+                places.stream().filter(place -> place.owner().equals(node)).toList();
+        for (var place : nodePlaces) {
             if (place.names().stream().anyMatch(CommitLog::isSegment)) {
                 return false;
             }
         }
-        var record =
-                new NodeRecordFile(own.get(0).disk().disk(), settings.ring().partitioner()).read();
+        var record = new NodeRecordFile(
+                        nodePlaces.get(0).disk().disk(), settings.ring().partitioner())
+                .read();
         return record.generation() > 0 && !FoundingNodes.hasLeft(record);
     }
 
@@ -281,7 +283,7 @@ public final class DirectoryIdentities {
     /** The directories of a node that is no longer configured are not needed, and keep their stamps. */
     private boolean isMissing(String id, Entry entry) {
         boolean isMissing = places.stream().anyMatch(place -> place.owner().equals(entry.owner()))
-                && found.stream().noneMatch(each -> each.id().equals(id));
+                && found.stream().noneMatch(identity -> identity.id().equals(id));
         if (isMissing && entry.oldest() > 0 && !isAccepted) {
             boolean isConfigured =
                     places.stream().anyMatch(place -> place.path().toString().equals(entry.path()));
@@ -317,7 +319,8 @@ public final class DirectoryIdentities {
     void advance(Instant now, Randomness random) throws IOException {
         host = host.isEmpty() ? Long.toHexString(random.nextLong()) : host;
         for (var place : places) {
-            if (place.isUsed() && found.stream().noneMatch(each -> each.place().equals(place))) {
+            if (place.isUsed()
+                    && found.stream().noneMatch(identity -> identity.place().equals(place))) {
                 var id = Long.toHexString(random.nextLong());
                 entries.put(id, place.entry(0));
                 found.add(new Found(id, place));
@@ -332,13 +335,13 @@ public final class DirectoryIdentities {
         var failures = new ArrayList<String>();
         var stamped = new TreeMap<String, Entry>();
         var failed = new TreeSet<String>();
-        for (var each : found) {
+        for (var identity : found) {
             try {
-                stamp(each);
-                stamped.put(each.id(), each.place().entry(newest));
+                stamp(identity);
+                stamped.put(identity.id(), identity.place().entry(newest));
             } catch (IOException failure) {
-                failed.add(each.id());
-                failures.add(each.place().path() + ": " + failure.getMessage());
+                failed.add(identity.id());
+                failures.add(identity.place().path() + ": " + failure.getMessage());
             }
         }
         stamped.keySet().removeAll(failed); // a directory that was copied, not moved, has its identity twice

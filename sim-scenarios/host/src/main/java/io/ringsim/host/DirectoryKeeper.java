@@ -118,7 +118,7 @@ final class DirectoryKeeper {
     }
 
     private boolean isProtected(NodeId node) {
-        return identities.filter(known -> known.protects(node)).isPresent();
+        return identities.filter(directories -> directories.protects(node)).isPresent();
     }
 
     private DirectoryIdentities read() throws IOException {

@@ -107,14 +107,14 @@ final class FoundingNodes {
 
     private FoundingState prepared() throws IOException {
         var disk = disks.ofHost();
-        var found = FoundingState.read(disk, random);
-        if (isWholeRing && found.ring().isEmpty() && !found.isPrepared() && isEmpty()) {
-            found = found.foundAlone(disk, ownNodes(), settings.ring().partitioner(), random);
+        var state = FoundingState.read(disk, random);
+        if (isWholeRing && state.ring().isEmpty() && !state.isPrepared() && isEmpty()) {
+            state = state.foundAlone(disk, ownNodes(), settings.ring().partitioner(), random);
         }
-        if (found.isPrepared() || found.founding().isEmpty()) {
-            return found;
+        if (state.isPrepared() || state.founding().isEmpty()) {
+            return state;
         }
-        var members = found.founding().get().nodes().stream().map(this::member).toList();
+        var members = state.founding().get().nodes().stream().map(this::member).toList();
         for (var member : members) {
             if (settings.nodes().containsKey(member.node())) {
                 records(member.node())
@@ -124,7 +124,7 @@ final class FoundingNodes {
                                 .withPeers(members));
             }
         }
-        return found.prepared(disk);
+        return state.prepared(disk);
     }
 
     /** Returns the tables of which a node has data from before its start. */

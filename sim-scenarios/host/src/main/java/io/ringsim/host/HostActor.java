@@ -412,8 +412,8 @@ final class HostActor extends AbstractBehavior<Command> {
             }
             wiring.prepareLaunch(
                     getContext().getSystem(), node, starts.joining(node).tokens(), starts.tokenOrigin(node));
-            var own = starts.settingsOf(node);
-            spawn(node, founding.map(own::withFounding).orElse(own));
+            var nodeSettings = starts.settingsOf(node);
+            spawn(node, founding.map(nodeSettings::withFounding).orElse(nodeSettings));
         } catch (IOException failed) {
             getContext().getLog().error("{} cannot start: {}", node, failed.getMessage());
             nodes.failedToStart(node, String.valueOf(failed.getMessage()));
@@ -421,9 +421,9 @@ final class HostActor extends AbstractBehavior<Command> {
         }
     }
 
-    private void spawn(NodeId node, NodeSettings own) {
+    private void spawn(NodeId node, NodeSettings nodeSettings) {
         var watcher = getContext().messageAdapter(Node.Event.class, NodeEvent::new);
-        var actor = getContext().spawn(hooks.node(own, wiring, watcher), node.value());
+        var actor = getContext().spawn(hooks.node(nodeSettings, wiring, watcher), node.value());
         getContext().watch(actor);
         nodes.started(node, actor);
         flushFailures.remove(node);
@@ -436,7 +436,8 @@ final class HostActor extends AbstractBehavior<Command> {
         absenceOf(state.node()).onState(state);
         wiring.onLiveness(nodes.up());
         nodes.actor(state.node())
-                .ifPresent(actor -> follower.ifPresent(each -> each.tell(new ClusterFollower.Observed(actor, state))));
+                .ifPresent(actor -> follower.ifPresent(
+                        followerActor -> followerActor.tell(new ClusterFollower.Observed(actor, state))));
         if (following.isPresent()
                 && state.record().stage() == NodeRecord.Stage.REMOVED
                 && nodes.actor(state.node()).isPresent()
@@ -549,8 +550,8 @@ final class HostActor extends AbstractBehavior<Command> {
             boolean isAwaited =
                     awaitingStart.stream().anyMatch(waiter -> waiter.node().equals(node));
             listeners.ifPresent(
-                    all -> all.changed(node, changed.mode(), nodes.actor(node), isAwaited, this::afterPeers));
-            if (listeners.filter(all -> all.isStarting(node)).isPresent()) {
+                    cql -> cql.changed(node, changed.mode(), nodes.actor(node), isAwaited, this::afterPeers));
+            if (listeners.filter(cql -> cql.isStarting(node)).isPresent()) {
                 nodes.closed(node, Optional.of("its CQL port opens when it knows which peers are up"));
             }
             publishNodeChanges();
@@ -588,18 +589,18 @@ final class HostActor extends AbstractBehavior<Command> {
         if (nodes.observe(metrics.stores())) {
             publishNodeChanges();
         }
-        var all = nodes.all(StoreProblems.of(metrics.stores(), settings, disks)).stream()
+        var hostedNodes = nodes.all(StoreProblems.of(metrics.stores(), settings, disks)).stream()
                 .map(node -> node.running()
                         ? node.and(absenceOf(node.node()).problem().orElse(""))
                         : node)
                 .toList();
         command.replyTo()
-                .tell(new State(phase, all, nodes.allActors(), layer.endpoints(), streams.netstats(), metrics));
+                .tell(new State(phase, hostedNodes, nodes.allActors(), layer.endpoints(), streams.netstats(), metrics));
         return this;
     }
 
     private Behavior<Command> onFindNode(FindNode command) {
-        var address = listeners.flatMap(all -> all.addressOf(command.node()));
+        var address = listeners.flatMap(cql -> cql.addressOf(command.node()));
         command.replyTo().tell(new Found(nodes.actor(command.node()), address));
         return this;
     }
@@ -673,7 +674,7 @@ final class HostActor extends AbstractBehavior<Command> {
         } else if (!NODE_NAME.matcher(node.value()).matches()) {
             return Optional.of("the name " + node
                     + " must consist of letters, digits, '.', '_' and '-', at most 128, and end in a number");
-        } else if (listeners.filter(all -> !all.hasPortFor(node)).isPresent()) {
+        } else if (listeners.filter(cql -> !cql.hasPortFor(node)).isPresent()) {
             return Optional.of("the number of " + node + " is too large for a CQL port");
         }
         return Optional.empty();
@@ -694,7 +695,7 @@ final class HostActor extends AbstractBehavior<Command> {
             return refuse(replyTo, nodes.unavailableReason(node));
         }
         awaitingStop.add(new Waiter(node, replyTo));
-        listeners.ifPresent(all -> all.stop(node));
+        listeners.ifPresent(cql -> cql.stop(node));
         stop.accept(node);
         return this;
     }
@@ -973,7 +974,7 @@ final class HostActor extends AbstractBehavior<Command> {
         node.ifPresent(ended -> {
             wiring.stopped(ended);
             streams.stopped(ended);
-            listeners.ifPresent(all -> all.stop(ended));
+            listeners.ifPresent(cql -> cql.stop(ended));
             replyToStopWaiters(ended);
             joinOnceAllLoaded();
             replyIfDrained();

@@ -94,10 +94,10 @@ public final class HostDirectory implements Closeable {
 
     private static void check(HostSettings settings, HostDisks disks) throws IOException {
         var directory = settings.directory();
-        var found = new LinesFile(disks.ofHost(), FILE).read();
+        var recorded = new LinesFile(disks.ofHost(), FILE).read();
         var wanted = linesOf(settings.ring());
-        if (!found.equals(wanted)) {
-            throw new DataFormat.Unsupported(directory + " belongs to the ring " + found + ", not to " + wanted
+        if (!recorded.equals(wanted)) {
+            throw new DataFormat.Unsupported(directory + " belongs to the ring " + recorded + ", not to " + wanted
                     + "; use another data-directory, or restore the previous cluster-name and partitioner");
         }
         checkFiles(settings, disks);
@@ -127,14 +127,14 @@ public final class HostDirectory implements Closeable {
                         .read();
             }
         } catch (CorruptFileException corrupt) {
-            throw new DataFormat.Unsupported(directory + "/" + corrupt.getMessage());
+            throw new DataFormat.Unsupported(directory + "/" + corrupt.getMessage(), corrupt);
         } catch (NodeRecordFile.NewerFormat newer) {
             throw refusal(directory, newer);
         }
     }
 
     private static DataFormat.Unsupported refusal(Path directory, NodeRecordFile.NewerFormat newer) {
-        return new DataFormat.Unsupported(directory + ": " + newer.getMessage() + ". Nothing was changed");
+        return new DataFormat.Unsupported(directory + ": " + newer.getMessage() + ". Nothing was changed", newer);
     }
 
     /** A member that changed its datacenter or rack would own other ranges without having their data. */

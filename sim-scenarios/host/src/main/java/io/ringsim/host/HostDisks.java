@@ -83,8 +83,8 @@ public interface HostDisks {
                     return List.of();
                 }
                 try (var entries = Files.list(directory)) {
-                    return entries.filter(each -> Files.isDirectory(each) && Files.isReadable(each))
-                            .map(each -> String.valueOf(each.getFileName()))
+                    return entries.filter(entry -> Files.isDirectory(entry) && Files.isReadable(entry))
+                            .map(entry -> String.valueOf(entry.getFileName()))
                             .filter(HostKeys::isName)
                             .sorted()
                             .map(NodeId::new)
@@ -100,7 +100,7 @@ public interface HostDisks {
     /** Returns an in-memory disk for each node. A disk survives restarts of its node within this process. */
     static HostDisks inMemory() {
         var disks = new ConcurrentSkipListMap<NodeId, MemoryDisk>();
-        var own = new MemoryDisk();
+        var hostDisk = new MemoryDisk();
         return new HostDisks() {
             @Override
             public NodeDisk of(NodeId node) {
@@ -109,7 +109,7 @@ public interface HostDisks {
 
             @Override
             public Disk ofHost() {
-                return own;
+                return hostDisk;
             }
 
             @Override

@@ -132,25 +132,27 @@ public final class HostKeys {
     }
 
     /** Reports unknown keys. An empty default, such as {@code replace}, is a map with names of the user's choice. */
-    private void checkKeys(String path, @Nullable ConfigValue given, @Nullable ConfigValue known) {
-        if (given instanceof ConfigObject section && known instanceof ConfigObject defaults && !defaults.isEmpty()) {
+    private void checkKeys(String path, @Nullable ConfigValue configured, @Nullable ConfigValue reference) {
+        if (configured instanceof ConfigObject section
+                && reference instanceof ConfigObject defaults
+                && !defaults.isEmpty()) {
             var names = new TreeSet<>(defaults.keySet());
             checkNames(path, section, names);
             names.forEach(name -> checkKeys(path + "." + name, section.get(name), defaults.get(name)));
-        } else if (given != null && known instanceof ConfigObject defaults && !defaults.isEmpty()) {
-            report(given.origin(), false, path + " is not a section", "use the form " + path + " { KEY = VALUE }");
+        } else if (configured != null && reference instanceof ConfigObject defaults && !defaults.isEmpty()) {
+            report(configured.origin(), false, path + " is not a section", "use the form " + path + " { KEY = VALUE }");
         }
     }
 
     /** An unknown key is an error in an application, which has no {@code --check} that would show a warning. */
-    private void checkNames(String path, ConfigObject section, Collection<String> known) {
+    private void checkNames(String path, ConfigObject section, Collection<String> knownNames) {
         for (var name : new TreeSet<>(section.keySet())) {
-            if (!known.contains(name)) {
+            if (!knownNames.contains(name)) {
                 report(
                         section.getOrDefault(name, section).origin(),
                         application.isEmpty(),
                         "unknown key " + path + "." + name,
-                        Suggestion.remedy(name.replace("required-", "initial-"), known));
+                        Suggestion.remedy(name.replace("required-", "initial-"), knownNames));
             }
         }
     }
@@ -228,24 +230,28 @@ public final class HostKeys {
         } catch (Setting.NoEffect unused) {
             report(keys.getValue(key).origin(), false, unused.description(key), unused.remedy());
         } catch (ConfigException | IllegalArgumentException invalid) {
-            var what = invalid instanceof ConfigException
+            var description = invalid instanceof ConfigException
                     ? "has the wrong type or format"
                     : String.valueOf(invalid.getMessage());
-            invalid(key, what, remedy);
+            invalid(key, description, remedy);
         }
         return placeholder;
     }
 
-    void invalid(String key, String what, String remedy) {
-        report((keys.hasPath(key) ? keys.getValue(key) : KNOWN.root()).origin(), false, key + ": " + what, remedy);
+    void invalid(String key, String description, String remedy) {
+        report(
+                (keys.hasPath(key) ? keys.getValue(key) : KNOWN.root()).origin(),
+                false,
+                key + ": " + description,
+                remedy);
     }
 
-    private void report(ConfigOrigin origin, boolean isWarning, String what, String remedy) {
+    private void report(ConfigOrigin origin, boolean isWarning, String description, String remedy) {
         var source = application
                 .flatMap(any -> Optional.ofNullable(origin.resource()).or(() -> Optional.ofNullable(origin.filename())))
                 .filter(name -> !name.equals("reference.conf"));
         int line = source.isPresent() || origin.description().startsWith(file) ? Math.max(0, origin.lineNumber()) : 0;
-        problems.add(new Problem(source.orElse(file), line, 1, 0, isWarning, what, remedy, ""));
+        problems.add(new Problem(source.orElse(file), line, 1, 0, isWarning, description, remedy, ""));
     }
 
     private String listenAddress() {
@@ -309,8 +315,8 @@ public final class HostKeys {
                 config -> config.getStringList(key).stream().map(Path::of).toList(),
                 "use the form [\"DIRECTORY\"]"));
         var directories = new DataDirectories(data, file("commitlog-directory"));
-        var all = directories.absolute();
-        if (all.stream().distinct().count() < all.size()) {
+        var paths = directories.absolute();
+        if (paths.stream().distinct().count() < paths.size()) {
             invalid(
                     data.size() > 1 ? key : "commitlog-directory",
                     "a directory is named twice",
@@ -356,6 +362,30 @@ public final class HostKeys {
         int nodes = count("nodes");
         var host = isName ? name : "host";
         var settings = HostSettings.of(ring, host, location, nodes, Path.of(text("data-directory")));
+        checkReplacedNodes(settings, host);
+        int clients = port("cql-port");
+        var admission = CqlAccessSettings.of(users()).withTls(new TlsKeys(this, "cql-tls").ofClients());
+        var hostSettings = (clients == 0
+                        ? settings
+                        : settings.with(new HostSettings.ClientPorts(bindAddress(), clients, admission)))
+                .with(joining(settings.nodes().keySet()))
+                .with(tuning())
+                .with(warnings())
+                .withRole(text("role"));
+        for (var tokens : tokens(ring.partitioner()).entrySet()) {
+            if (hostSettings.nodes().containsKey(tokens.getKey())) { // hosts can share one file
+                hostSettings = hostSettings.withTokens(tokens.getKey().value(), tokens.getValue());
+            }
+        }
+        // An application has not secured or opened a port that it did not ask for.
+        return application.isEmpty()
+                        || isChanged("stream-port")
+                        || internodeTls().isSetForPeers()
+                ? hostSettings.withChannels(channels())
+                : hostSettings;
+    }
+
+    private void checkReplacedNodes(HostSettings settings, String host) {
         for (var node : replaced().keySet()) {
             if (settings.nodes().containsKey(node)) {
                 continue;
@@ -372,26 +402,6 @@ public final class HostKeys {
                 invalid("replace", "this host has no node " + node, remedy);
             }
         }
-        int clients = port("cql-port");
-        var admission = CqlAccessSettings.of(users()).withTls(new TlsKeys(this, "cql-tls").ofClients());
-        var all = (clients == 0
-                        ? settings
-                        : settings.with(new HostSettings.ClientPorts(bindAddress(), clients, admission)))
-                .with(joining(settings.nodes().keySet()))
-                .with(tuning())
-                .with(warnings())
-                .withRole(text("role"));
-        for (var tokens : tokens(ring.partitioner()).entrySet()) {
-            if (all.nodes().containsKey(tokens.getKey())) { // hosts can share one file
-                all = all.withTokens(tokens.getKey().value(), tokens.getValue());
-            }
-        }
-        // An application has not secured or opened a port that it did not ask for.
-        return application.isEmpty()
-                        || isChanged("stream-port")
-                        || internodeTls().isSetForPeers()
-                ? all.withChannels(channels())
-                : all;
     }
 
     private TlsKeys internodeTls() {
@@ -475,10 +485,10 @@ public final class HostKeys {
     }
 
     private static SortedMap<String, Config> keyspaces(Config config) {
-        var all = new TreeMap<String, Config>();
+        var byName = new TreeMap<String, Config>();
         var keyspaces = config.getConfig("keyspaces");
-        keyspaces.root().keySet().forEach(name -> all.put(name, keyspaces.getConfig(ConfigUtil.quoteString(name))));
-        return all;
+        keyspaces.root().keySet().forEach(name -> byName.put(name, keyspaces.getConfig(ConfigUtil.quoteString(name))));
+        return byName;
     }
 
     private Optional<ReplicationStrategy> replication(String path, Config keyspace) {
@@ -501,16 +511,16 @@ public final class HostKeys {
                 "initial-tokens",
                 new TreeMap<NodeId, List<Token>>(),
                 config -> {
-                    var all = new TreeMap<NodeId, List<Token>>();
-                    var given = config.getConfig("initial-tokens");
-                    given.root()
+                    var tokensByNode = new TreeMap<NodeId, List<Token>>();
+                    var section = config.getConfig("initial-tokens");
+                    section.root()
                             .keySet()
-                            .forEach(node -> all.put(
+                            .forEach(node -> tokensByNode.put(
                                     new NodeId(node),
-                                    given.getStringList(ConfigUtil.quoteString(node)).stream()
+                                    section.getStringList(ConfigUtil.quoteString(node)).stream()
                                             .map(partitioner::parse)
                                             .toList()));
-                    return all;
+                    return tokensByNode;
                 },
                 "use the form initial-tokens { NODE = [\"TOKEN\", ...] }");
     }
@@ -518,11 +528,11 @@ public final class HostKeys {
     private Joining joining(Set<NodeId> nodes) {
         var replaced = replaced();
         replaced.keySet().retainAll(nodes);
-        var own = text("listen-address") + ":" + port("port");
+        var localAddress = text("listen-address") + ":" + port("port");
         var seeds = application.isEmpty() ? seeds() : List.<String>of();
         return new Joining(
                 read("auto-bootstrap", true, config -> config.getBoolean("auto-bootstrap"), "use on or off"),
-                seeds.contains(own),
+                seeds.contains(localAddress),
                 count("num-tokens"),
                 allocateFor(),
                 read(
@@ -578,13 +588,13 @@ public final class HostKeys {
                 "replace",
                 new TreeMap<NodeId, NodeId>(),
                 config -> {
-                    var all = new TreeMap<NodeId, NodeId>();
-                    var given = config.getConfig("replace");
-                    given.root()
+                    var replacements = new TreeMap<NodeId, NodeId>();
+                    var section = config.getConfig("replace");
+                    section.root()
                             .keySet()
-                            .forEach(node -> all.put(
-                                    new NodeId(node), new NodeId(given.getString(ConfigUtil.quoteString(node)))));
-                    return all;
+                            .forEach(node -> replacements.put(
+                                    new NodeId(node), new NodeId(section.getString(ConfigUtil.quoteString(node)))));
+                    return replacements;
                 },
                 "use the form replace { NODE = DEAD-NODE }");
     }

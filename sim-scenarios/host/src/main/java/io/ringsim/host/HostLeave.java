@@ -82,12 +82,14 @@ final class HostLeave {
                     : next(members(states), List.of(), List.of());
         }
         return Behaviors.receive(Command.class)
-                .onMessage(StateReceived.class, one -> {
-                    var more = new ArrayList<>(states);
-                    more.add(one.state());
-                    return collectingStates(more);
+                .onMessage(StateReceived.class, received -> {
+                    var collected = new ArrayList<>(states);
+                    collected.add(received.state());
+                    return collectingStates(collected);
                 })
-                .onMessage(NodeTerminated.class, gone -> ended(new Operation.Refused(gone.node() + " stopped")))
+                .onMessage(
+                        NodeTerminated.class,
+                        terminated -> ended(new Operation.Refused(terminated.node() + " stopped")))
                 .build();
     }
 
@@ -155,19 +157,19 @@ final class HostLeave {
         var node = waiting.get(0);
         return Behaviors.receive(Command.class)
                 .onMessage(Ended.class, ended -> {
-                    var all = new ArrayList<>(sessions);
-                    all.addAll(ended.outcome().sessions());
+                    var allSessions = new ArrayList<>(sessions);
+                    allSessions.addAll(ended.outcome().sessions());
                     if (!(ended.outcome() instanceof Operation.Completed)) {
-                        return failed(node + ": " + ended.outcome().reason(), left, all);
+                        return failed(node + ": " + ended.outcome().reason(), left, allSessions);
                     }
-                    var gone = new ArrayList<>(left);
-                    gone.add(node);
-                    return next(waiting.subList(1, waiting.size()), gone, all);
+                    var leftNodes = new ArrayList<>(left);
+                    leftNodes.add(node);
+                    return next(waiting.subList(1, waiting.size()), leftNodes, allSessions);
                 })
                 .onMessage(
                         NodeTerminated.class,
-                        gone -> waiting.contains(gone.node())
-                                ? failed(gone.node() + " stopped", left, sessions)
+                        terminated -> waiting.contains(terminated.node())
+                                ? failed(terminated.node() + " stopped", left, sessions)
                                 : Behaviors.same())
                 .build();
     }

@@ -435,11 +435,11 @@ public record HostSettings(
      * @throws IllegalArgumentException if the host has no such node
      */
     public HostSettings withTokens(String name, List<Token> tokens) {
-        var all = new TreeMap<>(nodes);
-        if (all.replace(new NodeId(name), List.copyOf(tokens)) == null) {
+        var tokensByNode = new TreeMap<>(nodes);
+        if (tokensByNode.replace(new NodeId(name), List.copyOf(tokens)) == null) {
             throw new IllegalArgumentException("this host has no node " + name + "; it has " + nodes.keySet());
         }
-        return copy().nodes(all).build();
+        return copy().nodes(tokensByNode).build();
     }
 
     /**

@@ -42,7 +42,11 @@ final class HostStreams {
             failed += ended.result().completed() ? 0 : 1;
         }
         int sessions = before.sessions();
-        sessions += event instanceof Prepared ? 1 : event instanceof SessionEnded ? -1 : 0;
+        if (event instanceof Prepared) {
+            sessions++;
+        } else if (event instanceof SessionEnded) {
+            sessions--;
+        }
         if (event instanceof SessionEnded && sessions <= 0) {
             running.remove(key);
         } else {
@@ -54,10 +58,10 @@ final class HostStreams {
     private void count(Progress progress, Map<FileKey, Long> moved) {
         var file = new FileKey(progress.peer(), progress.direction(), progress.file());
         long before = moved.getOrDefault(file, 0L);
-        long more = progress.bytes() >= before ? progress.bytes() - before : progress.bytes();
+        long addedBytes = progress.bytes() >= before ? progress.bytes() - before : progress.bytes();
         moved.put(file, progress.bytes());
-        receivedBytes += progress.direction() == Direction.RECEIVED ? more : 0;
-        sentBytes += progress.direction() == Direction.SENT ? more : 0;
+        receivedBytes += progress.direction() == Direction.RECEIVED ? addedBytes : 0;
+        sentBytes += progress.direction() == Direction.SENT ? addedBytes : 0;
     }
 
     HostMetrics.Streams metrics() {

@@ -193,7 +193,7 @@ final class HostWiring implements Subsystems {
                         store,
                         peer -> isRemote(peer, self.location()),
                         watcher)
-                .withMessages(message -> sessionWatchers.forEach(each -> each.tell(message)));
+                .withMessages(message -> sessionWatchers.forEach(sessionWatcher -> sessionWatcher.tell(message)));
         // A barrier aligns the views of both ends. If another change finishes during the session, the operation plans
         // again.
         if (settings.tuning().operations().topologyProtocol() == TopologyProtocol.GOSSIP) {

@@ -39,8 +39,8 @@ public record HostedNode(
         return new HostedNode(node, running, now, generation, activity, problem, closed, awaitsVote);
     }
 
-    HostedNode withGeneration(int known) {
-        return new HostedNode(node, running, mode, known, activity, problem, closed, awaitsVote);
+    HostedNode withGeneration(int newGeneration) {
+        return new HostedNode(node, running, mode, newGeneration, activity, problem, closed, awaitsVote);
     }
 
     HostedNode withActivity(String step) {
@@ -79,7 +79,7 @@ public record HostedNode(
     HostedNode and(String text) {
         return text.isEmpty()
                 ? this
-                : with(Optional.of(problem.map(known -> known + "; ").orElse("") + text));
+                : with(Optional.of(problem.map(earlier -> earlier + "; ").orElse("") + text));
     }
 
     /** {@return why clients cannot reach the node, or empty if they can or if the node is not meant to serve them} */

@@ -32,7 +32,7 @@ final class HostedNodes {
     /** The modes in which a node coordinates requests, in order of preference. */
     private static final List<Mode> COORDINATING = List.of(Mode.NORMAL, Mode.MOVING, Mode.LEAVING);
 
-    private final SortedMap<NodeId, HostedNode> known = new TreeMap<>();
+    private final SortedMap<NodeId, HostedNode> hostedNodes = new TreeMap<>();
     private final SortedMap<NodeId, ActorRef<Node.Command>> actors = new TreeMap<>();
     private final SortedMap<NodeId, Node.State> states = new TreeMap<>();
     private final SortedMap<NodeId, Request> operations = new TreeMap<>();
@@ -52,11 +52,11 @@ final class HostedNodes {
 
     HostedNodes(Collection<NodeId> nodes, boolean isEmbedded) {
         this.isEmbedded = isEmbedded;
-        nodes.forEach(node -> known.put(node, HostedNode.of(node)));
+        nodes.forEach(node -> hostedNodes.put(node, HostedNode.of(node)));
     }
 
     List<HostedNode> all() {
-        return List.copyOf(known.values());
+        return List.copyOf(hostedNodes.values());
     }
 
     /** Returns all nodes, with the problems of their stores and CQL servers added. */
@@ -78,12 +78,12 @@ final class HostedNodes {
 
     /** Returns the actors of the running nodes, except those whose join was cancelled or whose addition was refused. */
     SortedMap<NodeId, ActorRef<Node.Command>> actors() {
-        var all = new TreeMap<>(actors);
-        cancelled.forEach(all::remove);
+        var remaining = new TreeMap<>(actors);
+        cancelled.forEach(remaining::remove);
         all().stream()
                 .filter(node -> node.mode() == Mode.STARTING && canRetryAddition(node.node()))
-                .forEach(node -> all.remove(node.node()));
-        return all;
+                .forEach(node -> remaining.remove(node.node()));
+        return remaining;
     }
 
     /** Returns the nodes that are stopped, drained or have left. */
@@ -104,7 +104,7 @@ final class HostedNodes {
     }
 
     boolean has(NodeId node) {
-        return known.containsKey(node);
+        return hostedNodes.containsKey(node);
     }
 
     void add(NodeId node) {
@@ -113,7 +113,7 @@ final class HostedNodes {
 
     /** Returns whether a node was added, and is still outside the ring after its bootstrap was refused or failed. */
     boolean canRetryAddition(NodeId node) {
-        var current = known.get(node);
+        var current = hostedNodes.get(node);
         return (added.contains(node) || cancelled.contains(node))
                 && !operations.containsKey(node)
                 && current != null
@@ -193,17 +193,17 @@ final class HostedNodes {
 
     void started(NodeId node, ActorRef<Node.Command> actor) {
         actors.put(node, actor);
-        known.put(node, HostedNode.of(node).running(true).awaitingVote(true));
+        hostedNodes.put(node, HostedNode.of(node).running(true).awaitingVote(true));
     }
 
     /** Returns whether a node runs, and has not yet reported the state that it loaded from disk. */
     boolean isLoading(NodeId node) {
-        var current = known.get(node);
+        var current = hostedNodes.get(node);
         return current != null && current.running() && current.generation() == 0;
     }
 
     void failedToStart(NodeId node, String reason) {
-        known.put(node, HostedNode.of(node).with(Optional.of(reason)));
+        hostedNodes.put(node, HostedNode.of(node).with(Optional.of(reason)));
     }
 
     /**
@@ -233,18 +233,18 @@ final class HostedNodes {
 
     /** Returns whether all running nodes have reported the state that they loaded from disk. */
     boolean allRecordsLoaded() {
-        return known.keySet().stream().noneMatch(this::isLoading);
+        return hostedNodes.keySet().stream().noneMatch(this::isLoading);
     }
 
     /** Returns, in order, the running nodes that were not members when they started. Each start is returned once. */
     List<HostJoin.Candidate> takeNewNodes(Function<NodeId, Request> joining) {
-        var all = new ArrayList<HostJoin.Candidate>();
+        var candidates = new ArrayList<HostJoin.Candidate>();
         actors.forEach((node, actor) -> {
             if (newNodes.remove(node)) {
-                all.add(new HostJoin.Candidate(actor, joining.apply(node)));
+                candidates.add(new HostJoin.Candidate(actor, joining.apply(node)));
             }
         });
-        return all;
+        return candidates;
     }
 
     /** Starts to cancel the join of a node. Returns the reason if that is not possible. */
@@ -289,7 +289,7 @@ final class HostedNodes {
     }
 
     private Optional<String> notJoiningReason(NodeId node) {
-        var current = known.get(node);
+        var current = hostedNodes.get(node);
         if (cancelling.contains(node)) {
             return Optional.of("the join of " + node + " is being cancelled");
         } else if (current == null || !current.running()) {
@@ -305,8 +305,8 @@ final class HostedNodes {
     }
 
     /** Records why clients cannot reach a node; empty means that they can. */
-    void closed(NodeId node, Optional<String> why) {
-        change(node, current -> current.closed(why));
+    void closed(NodeId node, Optional<String> reason) {
+        change(node, current -> current.closed(reason));
     }
 
     /** Returns the current mode of each node that is past STARTING. */
@@ -337,17 +337,17 @@ final class HostedNodes {
     /** Records that an actor has terminated. Returns its node, or empty if the actor was not a node. */
     Optional<NodeId> stopped(ActorRef<?> actor) {
         var node = actors.entrySet().stream()
-                .filter(each -> each.getValue().equals(actor))
+                .filter(entry -> entry.getValue().equals(actor))
                 .map(Map.Entry::getKey)
                 .findFirst();
-        node.ifPresent(gone -> {
-            actors.remove(gone);
-            states.remove(gone);
-            operations.remove(gone);
-            newNodes.remove(gone);
-            added.remove(gone);
-            endCancelled(gone);
-            change(gone, current -> current.running(false));
+        node.ifPresent(stoppedNode -> {
+            actors.remove(stoppedNode);
+            states.remove(stoppedNode);
+            operations.remove(stoppedNode);
+            newNodes.remove(stoppedNode);
+            added.remove(stoppedNode);
+            endCancelled(stoppedNode);
+            change(stoppedNode, current -> current.running(false));
         });
         return node;
     }
@@ -362,12 +362,12 @@ final class HostedNodes {
 
     /** Returns whether a node's start made it a member: completed, failed with the reason, or empty while that is undecided. */
     Optional<Operation.Outcome> startOutcome(NodeId node) {
-        var state = known.get(node);
+        var state = hostedNodes.get(node);
         if (state == null || !state.running()) {
             return Optional.of(new Operation.Failed(unavailableReason(node), List.of()));
         }
         return switch (state.mode()) {
-            case STARTING, JOINING -> state.problemDescription().map(why -> new Operation.Failed(why, List.of()));
+            case STARTING, JOINING -> state.problemDescription().map(reason -> new Operation.Failed(reason, List.of()));
             case NORMAL, MOVING, LEAVING -> Optional.of(new Operation.Completed(List.of()));
             case DECOMMISSIONED, DRAINING, DRAINED ->
                 Optional.of(new Operation.Failed(node + " is " + state.mode(), List.of()));
@@ -386,7 +386,7 @@ final class HostedNodes {
     private List<ActorRef<Node.Command>> actorsOf(Predicate<HostedNode> filter) {
         var chosen = new ArrayList<ActorRef<Node.Command>>();
         actors.forEach((node, actor) -> {
-            if (Optional.ofNullable(known.get(node)).filter(filter).isPresent()) {
+            if (Optional.ofNullable(hostedNodes.get(node)).filter(filter).isPresent()) {
                 chosen.add(actor);
             }
         });
@@ -395,23 +395,23 @@ final class HostedNodes {
 
     /** Returns why a node cannot take requests: it is unknown, or not running. */
     String unavailableReason(NodeId node) {
-        var current = known.get(node);
+        var current = hostedNodes.get(node);
         if (current == null) {
-            return "this host has no node " + node + "; it has " + known.keySet();
+            return "this host has no node " + node + "; it has " + hostedNodes.keySet();
         }
         return node + " is not running"
-                + current.problem().map(why -> ": " + why).orElse("");
+                + current.problem().map(reason -> ": " + reason).orElse("");
     }
 
     /** Returns why the first stopped node is not running, or empty if all nodes are running. */
     Optional<String> firstUnavailableReason() {
-        return known.values().stream()
+        return hostedNodes.values().stream()
                 .filter(node -> !node.running())
                 .findFirst()
                 .map(node -> unavailableReason(node.node()));
     }
 
     private void change(NodeId node, UnaryOperator<HostedNode> update) {
-        known.computeIfPresent(node, (any, current) -> update.apply(current));
+        hostedNodes.computeIfPresent(node, (any, current) -> update.apply(current));
     }
 }

@@ -126,7 +126,9 @@ final class JoinCancellation {
             return ended(new Operation.Refused(node + " has already joined the ring; decommission it instead"));
         }
         var placement = state.knowledge().placementOf(node);
-        if (placement.filter(own -> own.status() == Status.HIBERNATE).isPresent()) {
+        if (placement
+                .filter(nodePlacement -> nodePlacement.status() == Status.HIBERNATE)
+                .isPresent()) {
             return ended(
                     new Operation.Refused(
                             node

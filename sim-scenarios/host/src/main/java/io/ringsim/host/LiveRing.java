@@ -110,16 +110,16 @@ public record LiveRing(
      * state.
      */
     private List<Endpoint> endpoints() {
-        var all = new ArrayList<>(host.endpoints());
+        var endpoints = new ArrayList<>(host.endpoints());
         // Gossip can lag behind the metadata log, which decides who is in the ring.
         from.map(Node.State::knowledge)
-                .ifPresent(knowledge -> all.removeIf(endpoint -> knowledge.excludes(endpoint.node())));
-        var known = new TreeSet<NodeId>();
-        all.forEach(endpoint -> known.add(endpoint.node()));
+                .ifPresent(knowledge -> endpoints.removeIf(endpoint -> knowledge.excludes(endpoint.node())));
+        var listedNodes = new TreeSet<NodeId>();
+        endpoints.forEach(endpoint -> listedNodes.add(endpoint.node()));
         from.ifPresent(state -> state.knowledge().view().members().stream()
-                .filter(member -> !known.contains(member.node()))
-                .forEach(all::add));
-        return all;
+                .filter(member -> !listedNodes.contains(member.node()))
+                .forEach(endpoints::add));
+        return endpoints;
     }
 
     /** Returns the ring of members that the host's nodes use to compute quorums. */
@@ -129,10 +129,11 @@ public record LiveRing(
 
     /** Returns whether a node is up. The host's own nodes are up while they run and have not left or drained. */
     public boolean isUp(NodeId node) {
-        var own = host.nodes().stream()
+        var hostedNode = host.nodes().stream()
                 .filter(hosted -> hosted.node().equals(node))
                 .findFirst();
-        return own.map(HostedNode::takesPart)
+        return hostedNode
+                .map(HostedNode::takesPart)
                 .or(() -> from.map(state -> state.knowledge().up().contains(node)))
                 .orElseGet(() -> !host.metrics().down().contains(node));
     }

@@ -164,8 +164,8 @@ final class LocalCoordinator {
         if (call.action() == Action.CQL) {
             return session.execute(call.text(), parameters);
         }
-        return session.table(Ring.tableId(call.text())).thenCompose(found -> {
-            var table = found.orElseThrow(() -> CqlError.invalid("table " + call.text()
+        return session.table(Ring.tableId(call.text())).thenCompose(definition -> {
+            var table = definition.orElseThrow(() -> CqlError.invalid("table " + call.text()
                     + " does not exist; create it with CREATE TABLE, or list it in ringsim.host.keyspaces"));
             var statement = statement(call, table);
             return call.action() == Action.GET_TIMESTAMP

@@ -222,12 +222,13 @@ final class LongAbsence {
 
     /** Returns the state and its remedies, or empty if no table is affected. */
     Optional<String> problem() {
-        return exceeded.isEmpty()
-                ? Optional.empty()
-                : Optional.of("its absence exceeds gc_grace_seconds of " + exceeded
-                        + (policy == Policy.WARN ? ", so deleted rows may return" : ", so it withholds their rows")
-                        + ". If other replicas serve these tables, stop the host, empty its directories and replace its nodes."
-                        + " Otherwise, or to keep the rows including deleted ones,"
-                        + " use ringsim admin accept or RingNode.accept");
+        if (exceeded.isEmpty()) {
+            return Optional.empty();
+        }
+        var consequence = policy == Policy.WARN ? ", so deleted rows may return" : ", so it withholds their rows";
+        return Optional.of("its absence exceeds gc_grace_seconds of " + exceeded + consequence
+                + ". If other replicas serve these tables, stop the host, empty its directories and replace its nodes."
+                + " Otherwise, or to keep the rows including deleted ones,"
+                + " use ringsim admin accept or RingNode.accept");
     }
 }

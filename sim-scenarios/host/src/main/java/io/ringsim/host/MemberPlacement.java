@@ -82,15 +82,20 @@ final class MemberPlacement {
                     .allMatch(replicas -> replicas.stream()
                             .allMatch(lost -> replicas.size() - Collections.frequency(replicas, lost) >= quorum));
             if (!survives) {
-                var remedy = strategy.replicationFactor() < REPLICAS_MIN
-                        ? "use a replication factor of 3"
-                        : members < REPLICAS_MIN
-                                ? "store data on at least 3 members, not " + members
-                                : "run one node per member, or use NetworkTopologyStrategy with a rack for each member";
+                var remedy = quorumRemedy(strategy.replicationFactor(), members);
                 warnings.add("QUORUM in keyspace " + keyspace.name() + " does not survive the loss of one member; "
                         + remedy);
             }
         }
         return warnings;
+    }
+
+    private static String quorumRemedy(int replicationFactor, long members) {
+        if (replicationFactor < REPLICAS_MIN) {
+            return "use a replication factor of 3";
+        }
+        return members < REPLICAS_MIN
+                ? "store data on at least 3 members, not " + members
+                : "run one node per member, or use NetworkTopologyStrategy with a rack for each member";
     }
 }

@@ -161,12 +161,13 @@ final class MemberShutdown {
         var timeout = phases.stream().map(this::timeoutOf).reduce(Duration.ZERO, Duration::plus);
         return isInCluster()
                 && !hasWaited(timeout)
-                && others.values().stream().anyMatch(theirs -> theirs.compareTo(stage) < 0 && !staysOn(theirs));
+                && others.values().stream()
+                        .anyMatch(peerStage -> peerStage.compareTo(stage) < 0 && !staysOn(peerStage));
     }
 
     /** A member that hands over for long keeps its node for itself, and needs this one no more. */
-    private boolean staysOn(Stage theirs) {
-        return theirs == Stage.HANDING_OVER && hasWaited(QUICK_HAND_OVER);
+    private boolean staysOn(Stage peerStage) {
+        return peerStage == Stage.HANDING_OVER && hasWaited(QUICK_HAND_OVER);
     }
 
     private boolean hasWaited(Duration time) {

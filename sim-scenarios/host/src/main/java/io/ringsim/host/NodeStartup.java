@@ -70,8 +70,10 @@ final class NodeStartup {
                             .filter(node -> !settings.nodes().containsKey(node.node()))
                             .toList();
         } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
-            throw new DataFormat.Unsupported(settings.directory().resolve(ADDED)
-                    + " is malformed; restore it from a backup, or delete it if no node was added to the running host");
+            throw new DataFormat.Unsupported(
+                    settings.directory().resolve(ADDED)
+                            + " is malformed; restore it from a backup, or delete it if no node was added to the running host",
+                    malformed);
         }
     }
 
@@ -217,16 +219,16 @@ final class NodeStartup {
 
     /** Returns the configured tokens of a node, or random ones. Repeated calls return the same tokens. */
     List<Token> tokensOf(NodeId node) {
-        var given = configuredTokens(node);
-        return given.isEmpty() ? random(node) : given;
+        var configured = configuredTokens(node);
+        return configured.isEmpty() ? random(node) : configured;
     }
 
     /** Each node has its own stream, because a host that restarts within its actor system restarts the sequence. */
     private List<Token> random(NodeId node) {
-        var own = random.fork(node.value());
+        var nodeRandom = random.fork(node.value());
         var tokens = new ArrayList<Token>();
         for (int i = 0; i < settings.joining().tokens(); i++) {
-            tokens.add(settings.ring().partitioner().randomToken(own));
+            tokens.add(settings.ring().partitioner().randomToken(nodeRandom));
         }
         return tokens;
     }

@@ -34,15 +34,16 @@ final class OwnedRanges implements Predicate<KeyspaceRanges> {
                 || current.keyspaces().stream()
                         .filter(keyspace -> keyspace.name().equals(requested.keyspace()))
                         .map(keyspace -> rangesOf(current.view(), keyspace.replication()))
-                        .allMatch(own -> requested.ranges().stream()
-                                .allMatch(range -> own.stream().anyMatch(ownedRange -> ownedRange.contains(range))
-                                        || range.subtract(own).isEmpty()));
+                        .allMatch(ownedRanges -> requested.ranges().stream()
+                                .allMatch(
+                                        range -> ownedRanges.stream().anyMatch(ownedRange -> ownedRange.contains(range))
+                                                || range.subtract(ownedRanges).isEmpty()));
     }
 
     private List<TokenRange> rangesOf(RingView view, ReplicationStrategy strategy) {
-        var own = new ArrayList<>(strategy.rangesOf(view.ring(), node));
+        var ranges = new ArrayList<>(strategy.rangesOf(view.ring(), node));
 
-        own.addAll(view.pendingRanges(strategy).rangesOf(node));
-        return own;
+        ranges.addAll(view.pendingRanges(strategy).rangesOf(node));
+        return ranges;
     }
 }

@@ -120,9 +120,10 @@ public enum Profile {
     public Optional<CassandraTokenAllocator> tokenAllocator() {
         var allocator =
                 CassandraTokenAllocator.forLocalReplicationFactor(CassandraTokenAllocator.DEFAULT_REPLICATION_FACTOR);
-        return isAtLeast(V4_0)
-                ? Optional.of(has(Improvement.ANY_NUMBER_OF_RACKS) ? allocator.lenient() : allocator)
-                : Optional.empty();
+        if (!isAtLeast(V4_0)) {
+            return Optional.empty();
+        }
+        return Optional.of(has(Improvement.ANY_NUMBER_OF_RACKS) ? allocator.lenient() : allocator);
     }
 
     /** {@return the default {@code num_tokens}: 1 in 0.6, 256 in 2.1 and 3.11, and otherwise 16} */

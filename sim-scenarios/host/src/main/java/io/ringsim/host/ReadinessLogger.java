@@ -78,7 +78,7 @@ final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
                 .onMessageEquals(Poll.INSTANCE, this::onPoll)
-                .onMessage(HostState.class, is -> onHost(is.state()))
+                .onMessage(HostState.class, reply -> onHost(reply.state()))
                 .onMessage(Found.class, this::onFound)
                 .onMessage(NodeState.class, seen -> onNodeState(seen.host(), Optional.of(seen.node())))
                 .build();
@@ -97,8 +97,8 @@ final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
         if (source.isEmpty()) {
             return onNodeState(state, Optional.empty());
         }
-        var found = getContext().messageAdapter(RingHost.Found.class, node -> new Found(state, node));
-        host.tell(new RingHost.FindNode(source.get(), found));
+        var replyTo = getContext().messageAdapter(RingHost.Found.class, node -> new Found(state, node));
+        host.tell(new RingHost.FindNode(source.get(), replyTo));
         return this;
     }
 

@@ -84,14 +84,14 @@ record Reconciler(
 
     /** Returns the next step of a node that has joined the ring, or whose member is shutting down. */
     FollowStep next(Optional<Shutdown> shutdown, boolean isRepairDue) {
-        FollowStep own = new Wait("");
+        FollowStep localStep = new Wait("");
         if (shutdown.isPresent()) {
-            own = end(shutdown.get());
+            localStep = end(shutdown.get());
         } else if (isRepairDue && state.mode() == Mode.NORMAL) {
-            own = new Operate(RepairSchedule.request(self()));
+            localStep = new Operate(RepairSchedule.request(self()));
         }
-        boolean mayBePutOff = shutdown.isEmpty() || own instanceof Wait;
-        return mayBePutOff && isCaretaker() ? upkeep().orElse(own) : own;
+        boolean mayBePutOff = shutdown.isEmpty() || localStep instanceof Wait;
+        return mayBePutOff && isCaretaker() ? upkeep().orElse(localStep) : localStep;
     }
 
     /** Returns the next step of a new node. It replaces itself if it has lost its directory, else a node that is given up. */
@@ -178,27 +178,28 @@ record Reconciler(
             return isJoining && hasMajority() ? new Abort(self()) : new Exit();
         }
         boolean isAnnounced = ending(self())
-                .filter(own -> own.generation() == state.record().generation())
+                .filter(member -> member.generation() == state.record().generation())
                 .isPresent();
         if (state.mode() != Mode.STARTING && !isAnnounced && hasMajority()) {
             return new FollowStep.Announce(self(), state.record().generation());
         } else if (!following.isEphemeral()) {
-            boolean areAllEnding = state.ring().nodes().stream()
-                    .allMatch(node -> node.equals(self()) || ending(node).isPresent());
-            // A new member shows that the ring is to continue, and the ending nodes may never return.
-            boolean isFullStop =
-                    areAllEnding && !hasMemberWithoutNode && state.joining().isEmpty();
-            return isFullStop || state.mode() == Mode.STARTING ? new Exit() : exitUnlessNeeded(shutdown);
+            return endKeepingData(shutdown);
         }
         return isAnnounced ? giveDataAway(shutdown) : new Wait("it has not reached a majority of the ring");
     }
 
+    private FollowStep endKeepingData(Shutdown shutdown) {
+        boolean areAllEnding = state.ring().nodes().stream()
+                .allMatch(node -> node.equals(self()) || ending(node).isPresent());
+        // A new member shows that the ring is to continue, and the ending nodes may never return.
+        boolean isFullStop =
+                areAllEnding && !hasMemberWithoutNode && state.joining().isEmpty();
+        return isFullStop || state.mode() == Mode.STARTING ? new Exit() : exitUnlessNeeded(shutdown);
+    }
+
     private FollowStep giveDataAway(Shutdown shutdown) {
         for (var earlier : endingBeforeSelf()) {
-            var absence = down.get(earlier);
-            boolean isGone = absence != null && !absence.isInCluster();
-            boolean mayBeOvertaken = shutdown.isLate() && (absence != null || hasHandedOver(earlier));
-            if (!isGone && !mayBeOvertaken) {
+            if (mustWaitFor(earlier, shutdown)) {
                 return new Wait(earlier + " ends first");
             }
         }
@@ -221,6 +222,13 @@ record Reconciler(
             return new Wait(state.down() + " have only just gone down");
         }
         return handOver(shutdown);
+    }
+
+    private boolean mustWaitFor(NodeId earlier, Shutdown shutdown) {
+        var absence = down.get(earlier);
+        boolean isGone = absence != null && !absence.isInCluster();
+        boolean mayBeOvertaken = shutdown.isLate() && (absence != null || hasHandedOver(earlier));
+        return !isGone && !mayBeOvertaken;
     }
 
     private FollowStep handOver(Shutdown shutdown) {

@@ -80,7 +80,9 @@ public final class RenewingTls extends SSLContextSpi {
 
     /** Returns when the certificate expires that a context of a TLS section presents to new connections, if it has one. */
     public static Optional<Instant> expiry(SSLContext context) {
-        return context instanceof Context own ? own.renewing.reloaded().expiry() : Optional.empty();
+        return context instanceof Context renewable
+                ? renewable.renewing.reloaded().expiry()
+                : Optional.empty();
     }
 
     private SSLContext current() {

@@ -48,8 +48,8 @@ record RepairSchedule(Duration interval) {
     /** Each name has its own time of day, so that restarts do not postpone the repair, and nodes seldom repair at once. */
     Duration firstDelay(String name, Instant now) {
         long millis = interval.toMillis();
-        long own = Randomness.of(name.hashCode()).nextLong() % millis;
-        return Duration.ofMillis(Math.floorMod(own - now.toEpochMilli(), millis));
+        long offset = Randomness.of(name.hashCode()).nextLong() % millis;
+        return Duration.ofMillis(Math.floorMod(offset - now.toEpochMilli(), millis));
     }
 
     Duration delayAfter(Operation.Outcome outcome) {

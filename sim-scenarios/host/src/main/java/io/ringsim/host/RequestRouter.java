@@ -266,12 +266,9 @@ final class RequestRouter {
     /** UNAVAILABLE promises that nothing has changed, which is not known of a write that an earlier host had started. */
     private void fail(Pending pending, Kind kind, String reason) {
         var call = pending.request.call();
-        var failure = pending.lost == null
-                ? new RingException(kind, reason, call.isIdempotent())
-                : new RingException(
-                        call.isRead() ? kind : Kind.TIMEOUT,
-                        reason + ". An earlier attempt had no response: " + pending.lost,
-                        call.isIdempotent());
+        boolean mayHaveWritten = pending.lost != null && !call.isRead();
+        var message = pending.lost == null ? reason : reason + ". An earlier attempt had no response: " + pending.lost;
+        var failure = new RingException(mayHaveWritten ? Kind.TIMEOUT : kind, message, call.isIdempotent());
         callbacks.execute(() -> pending.result.completeExceptionally(failure));
     }
 }

@@ -190,8 +190,8 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
         } else if (message instanceof GatewayMessage.Stopping stopping) {
             shutdown.onAnnounced(from, stopping.stage());
             return publish();
-        } else if (message instanceof HostStatus theirs && subscribed.contains(from)) {
-            router.update(from, theirs);
+        } else if (message instanceof HostStatus peerStatus && subscribed.contains(from)) {
+            router.update(from, peerStatus);
             return publish();
         }
         return this;
@@ -240,7 +240,7 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
 
     private Behavior<Command> onUnregister(Unregister ended) {
         var running = supervisors.peek();
-        supervisors.removeIf(each -> each.supervisor().equals(ended.supervisor()));
+        supervisors.removeIf(supervised -> supervised.supervisor().equals(ended.supervisor()));
         if (running == null || !running.supervisor().equals(ended.supervisor())) {
             return publish();
         }
@@ -262,7 +262,7 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
         view = next;
         var previous = coordinator;
         coordinator = next.coordinator().map(node -> {
-            var current = previous.filter(known -> known.actor().equals(node.actor()))
+            var current = previous.filter(existing -> existing.actor().equals(node.actor()))
                     .orElseGet(() -> new LocalCoordinator(
                             getContext().getSystem(), supervisors.element().settings(), node, status.isServing()));
             current.update(node);

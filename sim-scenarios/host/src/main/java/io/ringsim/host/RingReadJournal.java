@@ -83,11 +83,11 @@ final class RingReadJournal implements ReadJournalProvider {
     private List<EventEnvelope> envelopes(PersistentRepr event) {
         var adapted = adapters.get(event.payload().getClass()).fromJournal(event.payload(), event.manifest());
         return CollectionConverters.asJava(adapted.events()).stream()
-                .map(one -> new EventEnvelope(
+                .map(adaptedEvent -> new EventEnvelope(
                         Offset.sequence(event.sequenceNr()),
                         event.persistenceId(),
                         event.sequenceNr(),
-                        one,
+                        adaptedEvent,
                         event.timestamp(),
                         event.metadata()))
                 .toList();

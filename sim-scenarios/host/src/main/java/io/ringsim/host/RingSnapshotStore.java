@@ -30,7 +30,7 @@ final class RingSnapshotStore extends SnapshotStore {
     @Override
     public Future<Optional<SelectedSnapshot>> doLoadAsync(String id, SnapshotSelectionCriteria criteria) {
         var latest = matching("snapshot, metadata", id, criteria).runWith(Sink.headOption(), materializer);
-        return PersistenceTable.toScala(latest.thenApply(found -> found.map(row -> new SelectedSnapshot(
+        return PersistenceTable.toScala(latest.thenApply(latestRow -> latestRow.map(row -> new SelectedSnapshot(
                 new SnapshotMetadata(
                         id,
                         number(row, "sequence_nr"),

@@ -20,7 +20,7 @@ final class SchemaDrift {
     static List<String> between(HostSettings.RingSettings configured, Schema live, boolean isEmbedded) {
         var differences = new ArrayList<String>();
         for (var keyspace : configured.keyspaces()) {
-            var actual = live.keyspace(keyspace.name()).map(found -> replication(found.keyspace()));
+            var actual = live.keyspace(keyspace.name()).map(liveKeyspace -> replication(liveKeyspace.keyspace()));
             if (actual.isEmpty() && !isEmbedded) {
                 differences.add("the configured keyspace " + keyspace.name() + " is not in the live schema"
                         + remedy("use CREATE KEYSPACE"));
@@ -37,16 +37,16 @@ final class SchemaDrift {
                         + remedy("use CREATE TABLE"));
             }
             live.table(table.id())
-                    .filter(found -> isEmbedded && !found.columns().isEmpty() && !hasOneValue(found))
-                    .ifPresent(found -> differences.add(
+                    .filter(liveTable -> isEmbedded && !liveTable.columns().isEmpty() && !hasOneValue(liveTable))
+                    .ifPresent(liveTable -> differences.add(
                             "table " + table.id() + " is configured with keys and values, but has the columns "
-                                    + found.columns().stream()
+                                    + liveTable.columns().stream()
                                             .map(ColumnDefinition::name)
                                             .toList() + " in the live schema"
                                     + remedy("use DROP TABLE, which deletes its data, and restart")));
             live.table(table.id())
-                    .filter(found -> found.columns().isEmpty()) // otherwise a client has created the table
-                    .map(found -> layout(found.metadata()))
+                    .filter(liveTable -> liveTable.columns().isEmpty()) // otherwise a client has created the table
+                    .map(liveTable -> layout(liveTable.metadata()))
                     .filter(actual -> !actual.equals(layout(table)))
                     .ifPresent(actual -> differences.add("table " + table.id() + " is configured with " + layout(table)
                             + ", but has " + actual + " in the live schema"

@@ -97,9 +97,9 @@ final class SchemaFile {
             long actual = option.value().applyAsLong(live.metadata().options());
             if (actual != option.value().applyAsLong(table.options())) {
                 boolean mayBeRelative = actual == 1 && option.name().endsWith("Cached");
-                var found = option.name() + "=" + actual + (mayBeRelative ? " or a percentage" : "");
+                var actualOption = option.name() + "=" + actual + (mayBeRelative ? " or a percentage" : "");
                 var effect = fraction(table, option) == 0 ? LIVE_APPLIES : "The larger cache applies on this host";
-                differences.add(differs(wanted, written(table, option), found) + effect + remedy);
+                differences.add(differs(wanted, written(table, option), actualOption) + effect + remedy);
             }
         }
         return differences;

@@ -102,6 +102,7 @@ record SettingType<T>(
             try {
                 return parser.apply(hocon.apply(config, key));
             } catch (ConfigException | IllegalArgumentException alsoInvalid) {
+                asWritten.addSuppressed(alsoInvalid);
                 throw asWritten;
             }
         }
@@ -121,7 +122,8 @@ record SettingType<T>(
         } catch (IllegalArgumentException invalid) {
             throw new MalformedTextException(
                     String.valueOf(invalid.getMessage()),
-                    "use a percentile (99p), a time in ms (50ms), MIN(99p,50ms), ALWAYS or NONE");
+                    "use a percentile (99p), a time in ms (50ms), MIN(99p,50ms), ALWAYS or NONE",
+                    invalid);
         }
     }
 

@@ -91,8 +91,8 @@ record StoreProblems(SortedMap<Problem, String> found, SortedMap<NodeId, String>
         return store.freeBytes() < Reserve.FREE_MIN || store.diskError().isPresent();
     }
 
-    private void add(NodeId node, String what, String text) {
-        found.put(new Problem(node, what), text);
+    private void add(NodeId node, String subject, String text) {
+        found.put(new Problem(node, subject), text);
     }
 
     /** Returns the problems of a node as one text, which is empty if there are none. */

@@ -229,7 +229,7 @@ public final class Table<K, V> {
 
     private CompletionStage<DirectSession.Page> request(
             Action action, ConsistencyLevel level, Supplier<List<CqlValue>> bound) {
-        return encoded(bound, level).thenCompose(all -> submit(action, all, level, ring.now()));
+        return encoded(bound, level).thenCompose(values -> submit(action, values, level, ring.now()));
     }
 
     /** The key is the last of the bound values. */
@@ -237,8 +237,8 @@ public final class Table<K, V> {
         if (!options.readsBeforeWrite()) {
             return request(action, level, bound).thenApply(page -> Done.getInstance());
         }
-        return encoded(bound, level).thenCompose(all -> {
-            var key = all.get(all.size() - 1);
+        return encoded(bound, level).thenCompose(values -> {
+            var key = values.get(values.size() - 1);
             long now = ring.now();
             var stored = submit(
                             Action.GET_TIMESTAMP,
@@ -251,7 +251,8 @@ public final class Table<K, V> {
                             List.of(name, key),
                             now,
                             stored,
-                            timestamp -> submit(action, all, level, timestamp).thenApply(page -> Done.getInstance()));
+                            timestamp ->
+                                    submit(action, values, level, timestamp).thenApply(page -> Done.getInstance()));
         });
     }
 

@@ -58,7 +58,10 @@ final class TlsKeys {
         } else if (isStore && requiresTrust && !has("trust-store")) {
             return invalid("has a key-store, but no trust-store", "set trust-store too");
         }
-        return isPem ? pem() : isStore ? store() : Optional.empty();
+        if (isPem) {
+            return pem();
+        }
+        return isStore ? store() : Optional.empty();
     }
 
     private Optional<SSLContext> pem() {

@@ -80,10 +80,7 @@ public record Availability(String keyspace, List<Level> levels) {
             String high = percentage(maxShare);
             String share = " for " + (low.equals(high) ? low : low + " to " + high) + " of the data";
             if (tolerates == 0) {
-                String nodes = breaking == combinations && breaking > 1
-                        ? "any of its " + breaking + " live nodes"
-                        : (breaking > 1 ? "any of " : "") + LoadCheck.names(criticalNodes);
-                return name() + " works, but the failure of " + nodes + " breaks it" + share + ".";
+                return name() + " works, but the failure of " + describeCriticalNodes() + " breaks it" + share + ".";
             }
             String rack = survivesRack ? ", and the failure of any one rack." : ".";
             if (breaking == 0) {
@@ -97,6 +94,15 @@ public record Availability(String keyspace, List<Level> levels) {
                     + (racks == 1 && maxShare < 0.999 ? ", because all nodes are in one rack." : ".");
         }
 
+        private String describeCriticalNodes() {
+            if (breaking <= 1) {
+                return LoadCheck.names(criticalNodes);
+            }
+            return breaking == combinations
+                    ? "any of its " + breaking + " live nodes"
+                    : "any of " + LoadCheck.names(criticalNodes);
+        }
+
         private static String percentage(double share) {
             return share < 0.0005 ? "under 0.1%" : Amounts.percentage(share);
         }
@@ -105,24 +111,7 @@ public record Availability(String keyspace, List<Level> levels) {
     /** Analyses a keyspace. The time is linear in the number of tokens. */
     public static Availability of(Keyspace keyspace, TokenRing ring, Predicate<NodeId> isDown) {
         ReplicationStrategy strategy = keyspace.replication();
-        var ranges = new ArrayList<Range>();
-        double[] owned = ring.partitioner().owned(ring.tokens());
-        var members = new HashMap<NodeId, Member>();
-        for (NodeId node : ring.nodes()) {
-            if (!isDown.test(node)) {
-                members.put(node, new Member(members.size(), node, ring.location(node)));
-            }
-        }
-        for (var token : ring.tokens()) {
-            var live = new ArrayList<Member>();
-            for (NodeId node : strategy.replicas(ring, token)) {
-                if (members.containsKey(node)) {
-                    live.add(members.get(node));
-                }
-            }
-            ranges.add(new Range(live, owned[ranges.size()]));
-        }
-        var analysis = new Analysis(ring, strategy, ranges);
+        var analysis = new Analysis(ring, strategy, liveRanges(ring, strategy, isDown));
         var levels = new ArrayList<Level>();
         for (var level : List.of(ConsistencyLevel.ONE, ConsistencyLevel.QUORUM, ConsistencyLevel.ALL)) {
             levels.add(analysis.level(level, ""));
@@ -140,12 +129,35 @@ public record Availability(String keyspace, List<Level> levels) {
         return new Availability(keyspace.name(), levels);
     }
 
+    /** Returns the live replicas and the share of each range. */
+    private static List<Range> liveRanges(TokenRing ring, ReplicationStrategy strategy, Predicate<NodeId> isDown) {
+        var ranges = new ArrayList<Range>();
+        double[] owned = ring.partitioner().owned(ring.tokens());
+        var members = new HashMap<NodeId, Member>();
+        for (NodeId node : ring.nodes()) {
+            if (!isDown.test(node)) {
+                members.put(node, new Member(members.size(), node, ring.location(node)));
+            }
+        }
+        for (var token : ring.tokens()) {
+            var live = new ArrayList<Member>();
+            for (NodeId node : strategy.replicas(ring, token)) {
+                if (members.containsKey(node)) {
+                    live.add(members.get(node));
+                }
+            }
+            ranges.add(new Range(live, owned[ranges.size()]));
+        }
+        return ranges;
+    }
+
     /** Describes each quorum level. If any level fails, {@link #brief} follows. */
     public List<String> describe() {
         var lines = new ArrayList<String>();
         levels.stream()
-                .filter(each -> each.level == ConsistencyLevel.QUORUM || each.level == ConsistencyLevel.LOCAL_QUORUM)
-                .forEach(each -> lines.add(each.describe()));
+                .filter(result ->
+                        result.level == ConsistencyLevel.QUORUM || result.level == ConsistencyLevel.LOCAL_QUORUM)
+                .forEach(result -> lines.add(result.describe()));
         if (!levels.stream().allMatch(Level::works)) {
             lines.add("Levels: " + brief() + ".");
         }
@@ -158,9 +170,11 @@ public record Availability(String keyspace, List<Level> levels) {
         var names = levels.stream()
                 .collect(Collectors.partitioningBy(Level::works, Collectors.mapping(Level::name, Collectors.toList())));
         for (boolean works : List.of(true, false)) {
-            List<String> some = names.getOrDefault(works, List.of());
-            if (!some.isEmpty()) {
-                parts.add(String.join(", ", some) + (works ? " work" : " fail") + (some.size() == 1 ? "s" : ""));
+            List<String> levelNames = names.getOrDefault(works, List.of());
+            if (!levelNames.isEmpty()) {
+                parts.add(String.join(", ", levelNames)
+                        + (works ? " work" : " fail")
+                        + (levelNames.size() == 1 ? "s" : ""));
             }
         }
         return String.join("; ", parts);
@@ -176,12 +190,7 @@ public record Availability(String keyspace, List<Level> levels) {
 
     private record Analysis(TokenRing ring, ReplicationStrategy strategy, List<Range> ranges) {
         Level level(ConsistencyLevel level, String datacenter) {
-            boolean isEach = level == ConsistencyLevel.EACH_QUORUM;
-            var required = new LinkedHashMap<String, Integer>();
-            for (String scope : isEach ? ConsistencyLevel.datacenters(strategy).keySet() : List.of(datacenter)) {
-                var counted = isEach ? ConsistencyLevel.LOCAL_QUORUM : level;
-                required.put(scope, Math.max(1, counted.required(strategy, ring, scope)));
-            }
+            Map<String, Integer> required = requiredReplicas(level, datacenter);
             var sets = new ArrayList<Replicas>();
             var nodes = new LinkedHashMap<Integer, Member>();
             double unavailable = ranges.isEmpty() ? 1 : 0;
@@ -201,6 +210,7 @@ public record Availability(String keyspace, List<Level> levels) {
                     .mapToDouble(share -> Math.min(1, share))
                     .summaryStatistics();
             long count = nodes.size();
+            long combinations = spare == 0 ? count : count * (count - 1) / 2;
             return new Level(
                     level,
                     datacenter,
@@ -214,7 +224,7 @@ public record Availability(String keyspace, List<Level> levels) {
                                     .toList()
                             : List.of(),
                     breaking.size(),
-                    breaking.isEmpty() ? 0 : spare == 0 ? count : count * (count - 1) / 2,
+                    breaking.isEmpty() ? 0 : combinations,
                     breaking.isEmpty() ? 0 : lost.getMin(),
                     breaking.isEmpty() ? 0 : lost.getMax(),
                     spare > 0 && sets.stream().allMatch(this::survivesRack),
@@ -222,6 +232,17 @@ public record Availability(String keyspace, List<Level> levels) {
                             .map(Member::location)
                             .distinct()
                             .count());
+        }
+
+        /** Returns the number of replicas that a level needs, by datacenter. An empty name stands for the whole ring. */
+        private Map<String, Integer> requiredReplicas(ConsistencyLevel level, String datacenter) {
+            boolean isEach = level == ConsistencyLevel.EACH_QUORUM;
+            var required = new LinkedHashMap<String, Integer>();
+            for (String scope : isEach ? ConsistencyLevel.datacenters(strategy).keySet() : List.of(datacenter)) {
+                var counted = isEach ? ConsistencyLevel.LOCAL_QUORUM : level;
+                required.put(scope, Math.max(1, counted.required(strategy, ring, scope)));
+            }
+            return required;
         }
 
         private static List<Member> in(String datacenter, List<Member> nodes) {

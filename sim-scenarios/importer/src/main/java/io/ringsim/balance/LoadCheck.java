@@ -34,11 +34,11 @@ public final class LoadCheck {
         var shares = new TreeMap<NodeId, Double>();
         keyspaces.forEach(keyspace -> ring.ownership(keyspace.replication())
                 .forEach((node, share) -> shares.merge(node, share, Double::sum)));
-        List<Load> all = shares.entrySet().stream()
+        List<Load> nodeLoads = shares.entrySet().stream()
                 .filter(share -> loads.containsKey(share.getKey()))
                 .map(share -> new Load(share.getKey(), loads.getOrDefault(share.getKey(), 0L), share.getValue()))
                 .toList();
-        var datacenters = all.stream()
+        var datacenters = nodeLoads.stream()
                 .collect(Collectors.groupingBy(
                         load -> ring.location(load.node).datacenter(), TreeMap::new, Collectors.toList()));
         double fullest = datacenters.values().stream()
@@ -102,9 +102,7 @@ public final class LoadCheck {
                 .collect(Collectors.groupingBy(
                         load -> ownAll
                                 ? "Check for pending compactions and missed repairs."
-                                : load.bytes / load.share * keyspaces < typical
-                                        ? "Old data cannot explain that much. The emptier nodes may lack data, and need a repair or rebuild."
-                                        : "Run nodetool cleanup on the fuller nodes once no node is joining.",
+                                : remedyForLowLoad(load, keyspaces, typical),
                         TreeMap::new,
                         Collectors.toList()))
                 .forEach((remedy, nodes) -> warnings.add(Amounts.count(others, "node")
@@ -115,6 +113,12 @@ public final class LoadCheck {
                     + " more data per share than the median node. Check for a missed cleanup, pending compactions and"
                     + " large partitions.");
         }
+    }
+
+    private static String remedyForLowLoad(Load load, int keyspaces, double typicalBytes) {
+        return load.bytes / load.share * keyspaces < typicalBytes
+                ? "Old data cannot explain that much. The emptier nodes may lack data, and need a repair or rebuild."
+                : "Run nodetool cleanup on the fuller nodes once no node is joining.";
     }
 
     private static String excess(double more, double less) {

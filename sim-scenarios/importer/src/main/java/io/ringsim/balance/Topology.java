@@ -134,10 +134,10 @@ public final class Topology {
     /** Returns the nodes that replicate some range of a keyspace. */
     public List<NodeId> replicasOf(String keyspace) {
         var nodes = new ArrayList<NodeId>();
-        for (var each : keyspaces) {
-            if (each.name().equals(keyspace)) {
+        for (var candidate : keyspaces) {
+            if (candidate.name().equals(keyspace)) {
                 nodes.addAll(ring.nodes());
-                nodes.removeIf(node -> ownership(each).getOrDefault(node, 0.0) == 0);
+                nodes.removeIf(node -> ownership(candidate).getOrDefault(node, 0.0) == 0);
             }
         }
         return nodes;
@@ -145,9 +145,9 @@ public final class Topology {
 
     /** Returns the replicas of a token, or none if the keyspace is unknown. */
     public List<NodeId> replicas(String keyspace, Token token) {
-        for (var each : keyspaces) {
-            if (each.name().equals(keyspace)) {
-                return each.replication().replicas(ring, token);
+        for (var candidate : keyspaces) {
+            if (candidate.name().equals(keyspace)) {
+                return candidate.replication().replicas(ring, token);
             }
         }
         return List.of();

@@ -17,12 +17,7 @@ public record CassandraVersion(String profile, String evidence) {
     public static CassandraVersion of(ImportedRing ring, ClusterFiles files) {
         if (files.release().isPresent()) {
             String release = files.release().get();
-            String profile = release.matches("[012]\\..*")
-                    ? "2.1"
-                    : release.startsWith("3.")
-                            ? "3.11"
-                            : release.startsWith("4.0") ? "4.0" : release.startsWith("4.") ? "4.1" : "5.0";
-            return new CassandraVersion(profile, "version " + release);
+            return new CassandraVersion(profileOf(release), "version " + release);
         }
         var configured = files.config().map(CassandraVersion::of).filter(version -> !version.equals(DEFAULT));
         if (ring.style().hasOldUnits()
@@ -59,6 +54,19 @@ public record CassandraVersion(String profile, String evidence) {
                                 .or(() -> byKey(keys, "2.1", "max_streaming_retries|streaming_socket_timeout_in_ms"))
                                 .orElse(old)))
                 .orElse(DEFAULT);
+    }
+
+    private static String profileOf(String release) {
+        if (release.matches("[012]\\..*")) {
+            return "2.1";
+        }
+        if (release.startsWith("3.")) {
+            return "3.11";
+        }
+        if (release.startsWith("4.0")) {
+            return "4.0";
+        }
+        return release.startsWith("4.") ? "4.1" : "5.0";
     }
 
     /** Returns true if the file is too short for the absence of a key to mean anything. */

@@ -118,19 +118,7 @@ public final class ClusterFiles {
             dataDirectories = CassandraYaml.dataDirectories(PastedOutput.withoutCommands(source));
             facts.add(config.get().summary());
         } else if (InputFileType.SCHEMA.isIn(source)) {
-            var schema = DescribedSchema.read(
-                    source, ring.datacenters(), name -> selected.isEmpty() || selected.contains(name), warnings);
-            for (Keyspace keyspace : schema.keyspaces()) {
-                keyspaces.put(keyspace.name(), keyspace);
-                facts.add(
-                        "keyspace " + keyspace.name() + " with " + ReportedOwnership.describe(keyspace.replication()));
-            }
-            names.addAll(schema.names());
-            statements.putAll(schema.tables());
-            facts.add(
-                    schema.tables().isEmpty()
-                            ? "no tables"
-                            : "compaction of " + Amounts.count(schema.tables().size(), "table"));
+            facts.addAll(addSchema(source, ring, selected));
         }
         if (InputFileType.TABLESTATS.isIn(source)) {
             var tables = TableStats.read(source);
@@ -158,6 +146,24 @@ public final class ClusterFiles {
                             ? "use ringsim progress " + ShellWord.quoted(source.name())
                             : "provide a cassandra.yaml, or the output of DESCRIBE KEYSPACE, df, ls -l, or nodetool tablestats, listsnapshots, status or version");
         }
+    }
+
+    /** Adds the keyspaces and tables of a schema. Returns phrases that say what was read. */
+    private List<String> addSchema(Source source, ImportedRing ring, List<String> selected) {
+        var facts = new ArrayList<String>();
+        var schema = DescribedSchema.read(
+                source, ring.datacenters(), name -> selected.isEmpty() || selected.contains(name), warnings);
+        for (Keyspace keyspace : schema.keyspaces()) {
+            keyspaces.put(keyspace.name(), keyspace);
+            facts.add("keyspace " + keyspace.name() + " with " + ReportedOwnership.describe(keyspace.replication()));
+        }
+        names.addAll(schema.names());
+        statements.putAll(schema.tables());
+        facts.add(
+                schema.tables().isEmpty()
+                        ? "no tables"
+                        : "compaction of " + Amounts.count(schema.tables().size(), "table"));
+        return facts;
     }
 
     public Optional<NodeConfig> config() {
@@ -250,20 +256,19 @@ public final class ClusterFiles {
             }
         }
         double selectedPart = isSized ? bytesOf(weights.keySet()) / bytesOf(stats.keySet()) : 1;
-        List<NodeId> known = loads.keySet().stream()
+        List<NodeId> measuredNodes = loads.keySet().stream()
                 .filter(node -> totals.getOrDefault(node, 0.0) > 0)
                 .toList();
-        double typical = known.isEmpty()
-                ? (isSized ? 1 : 0)
-                : selectedPart
-                        * known.stream()
-                                .mapToDouble(node -> loads.getOrDefault(node, 0L))
-                                .sum()
-                        / known.stream()
-                                .mapToDouble(node -> totals.getOrDefault(node, 0.0))
-                                .sum();
+        double measuredBytes = measuredNodes.stream()
+                .mapToDouble(node -> loads.getOrDefault(node, 0L))
+                .sum();
+        double measuredWeight = measuredNodes.stream()
+                .mapToDouble(node -> totals.getOrDefault(node, 0.0))
+                .sum();
+        double defaultScale = isSized ? 1 : 0;
+        double typical = measuredNodes.isEmpty() ? defaultScale : selectedPart * measuredBytes / measuredWeight;
         var scales = new TreeMap<NodeId, Double>();
-        known.forEach(
+        measuredNodes.forEach(
                 node -> scales.put(node, selectedPart * loads.getOrDefault(node, 0L) / totals.getOrDefault(node, 1.0)));
         var tables = new ArrayList<ClusterTable>();
         weights.forEach((id, weight) -> {

@@ -177,13 +177,13 @@ record DescribeRing(Source source, List<DescribedRange> ranges) {
         }
 
         private String until(String word) {
-            int found = failed ? -1 : line.indexOf(word, at);
-            if (found < 0) {
+            int wordStart = failed ? -1 : line.indexOf(word, at);
+            if (wordStart < 0) {
                 fail("'" + word + "' is missing");
                 return "";
             }
-            String text = line.substring(at, found);
-            at = found + word.length();
+            String text = line.substring(at, wordStart);
+            at = wordStart + word.length();
             return text.strip();
         }
 

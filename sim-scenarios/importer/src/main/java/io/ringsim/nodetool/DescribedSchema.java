@@ -79,7 +79,7 @@ public record DescribedSchema(List<String> names, List<Keyspace> keyspaces, Sort
     static DescribedSchema read(
             Source source, List<String> datacenters, Predicate<String> isSelected, List<String> warnings) {
         String text = COMMENT.matcher(String.join("\n", source.lines()))
-                .replaceAll(found -> found.group().replaceAll("[^\\n]", " "));
+                .replaceAll(match -> match.group().replaceAll("[^\\n]", " "));
         List<MatchResult> statements = STATEMENT.matcher(text).results().toList();
         var keyspaces = new LinkedHashMap<String, Keyspace>();
         var tables = new TreeMap<TableId, String>();
@@ -96,9 +96,7 @@ public record DescribedSchema(List<String> names, List<Keyspace> keyspaces, Sort
                 } else if (statement.group(1).equalsIgnoreCase("KEYSPACE")) {
                     current = statement.group(2);
                     names.add(current);
-                    if (isSystem(current)
-                            ? current.matches("system_(auth|traces|distributed)")
-                            : isSelected.test(current)) {
+                    if (isImported(current, isSelected)) {
                         keyspaces.put(current, keyspace(current, body, datacenters, warnings));
                     }
                 } else {
@@ -108,15 +106,20 @@ public record DescribedSchema(List<String> names, List<Keyspace> keyspaces, Sort
                     }
                 }
             } catch (IllegalArgumentException invalid) {
-                int line = (int) text.chars()
-                                .limit(statement.start())
-                                .filter(c -> c == '\n')
-                                .count()
-                        + 1;
-                throw BadInputException.at(source.name(), line, String.valueOf(invalid.getMessage()), "");
+                int line = lineAt(text, statement.start());
+                throw BadInputException.at(source.name(), line, String.valueOf(invalid.getMessage()), "", invalid);
             }
         }
         return new DescribedSchema(names, List.copyOf(keyspaces.values()), tables);
+    }
+
+    private static boolean isImported(String keyspace, Predicate<String> isSelected) {
+        return isSystem(keyspace) ? keyspace.matches("system_(auth|traces|distributed)") : isSelected.test(keyspace);
+    }
+
+    /** Returns the 1-based number of the line that contains the offset. */
+    private static int lineAt(String text, int offset) {
+        return (int) text.chars().limit(offset).filter(c -> c == '\n').count() + 1;
     }
 
     private static TableId table(MatchResult statement, String current) {

@@ -95,12 +95,16 @@ record DiskFree(SortedMap<NodeId, DiskSpace> disks, String summary) {
                 Amounts.bytes(fullest.space.free()) + " free of " + Amounts.bytes(fullest.space.capacity()) + " on "
                         + fullest.path
                         + (outputs.size() > 1 ? " (the fullest of " + outputs.size() + " disks)" : "")
-                        + (named == nodes.size()
-                                ? ""
-                                : named == 0
-                                        ? ", assumed for every node"
-                                        : ", also assumed for "
-                                                + Amounts.count(nodes.size() - named, "unlisted node")));
+                        + describeAssumption(named, nodes.size()));
+    }
+
+    private static String describeAssumption(int namedNodes, int allNodes) {
+        if (namedNodes == allNodes) {
+            return "";
+        }
+        return namedNodes == 0
+                ? ", assumed for every node"
+                : ", also assumed for " + Amounts.count(allNodes - namedNodes, "unlisted node");
     }
 
     private static List<Output> outputs(Source source, NodeNames names) {
@@ -119,9 +123,7 @@ record DiskFree(SortedMap<NodeId, DiskSpace> disks, String summary) {
             Matcher row = ROW.matcher(line);
             boolean isRow = row.find();
             Optional<NodeId> named = names.lastIn(isRow ? line.substring(0, row.start()) : line);
-            if (named.isPresent()
-                    ? !named.equals(current.node)
-                    : line.contains("Filesystem") && !current.mounts.isEmpty()) {
+            if (startsAnotherOutput(line, named, current)) {
                 current = outputs.stream()
                         .filter(output -> named.isPresent() && output.node.equals(named))
                         .findFirst()
@@ -143,6 +145,13 @@ record DiskFree(SortedMap<NodeId, DiskSpace> disks, String summary) {
                     source.name(), "df lists no data disk", "provide the output of df -h /var/lib/cassandra");
         }
         return outputs;
+    }
+
+    /** Returns whether the line names another node, or repeats the header of df without naming a node. */
+    private static boolean startsAnotherOutput(String line, Optional<NodeId> named, Output current) {
+        return named.isPresent()
+                ? !named.equals(current.node)
+                : line.contains("Filesystem") && !current.mounts.isEmpty();
     }
 
     private static long bytes(String text, long block, Source source, int line) {

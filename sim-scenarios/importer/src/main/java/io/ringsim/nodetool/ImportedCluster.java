@@ -54,11 +54,11 @@ public final class ImportedCluster {
         if (reported.members().isEmpty()) {
             throw BadInputException.in(file, "lists only joining nodes", "run nodetool on a node that has joined");
         }
-        List<String> known = files.keyspaceNames();
+        List<String> knownKeyspaces = files.keyspaceNames();
         for (String name : choices.names) {
-            if (!known.isEmpty() && !known.contains(name)) {
+            if (!knownKeyspaces.isEmpty() && !knownKeyspaces.contains(name)) {
                 throw BadInputException.in(
-                        "--keyspace", "the files have no keyspace " + name, Suggestion.remedy(name, known));
+                        "--keyspace", "the files have no keyspace " + name, Suggestion.remedy(name, knownKeyspaces));
             }
         }
         this.reported = reported;
@@ -86,11 +86,10 @@ public final class ImportedCluster {
     }
 
     private List<Keyspace> inferKeyspaces(List<String> selected) {
-        List<String> known = files.keyspaceNames();
+        List<String> knownKeyspaces = files.keyspaceNames();
+        List<String> defaultNames = knownKeyspaces.isEmpty() ? List.of(DEFAULT_KEYSPACE) : knownKeyspaces;
         var inferred = new ArrayList<Keyspace>();
-        for (String name : new LinkedHashSet<>(
-                !selected.isEmpty() ? selected : known.isEmpty() ? List.of(DEFAULT_KEYSPACE) : known)) {
-
+        for (String name : new LinkedHashSet<>(selected.isEmpty() ? defaultNames : selected)) {
             files.keyspace(name)
                     .or(() -> inferReplication().map(strategy -> new Keyspace(name, strategy)))
                     .ifPresent(inferred::add);
@@ -167,20 +166,21 @@ public final class ImportedCluster {
 
     /** Returns phrases that say what was assumed about replication, tokens and sizes. */
     public List<String> assumptions() {
-        var all = new ArrayList<>(assumptions);
+        var allAssumptions = new ArrayList<>(assumptions);
         var unknown = reported.members().stream()
                 .filter(node -> node.load().isEmpty())
                 .map(ImportedNode::node)
                 .toList();
         if (!unknown.isEmpty() && !reported.loads().isEmpty()) {
-            all.add("the load of " + LoadCheck.names(unknown) + " is unknown and was estimated from ownership");
+            allAssumptions.add(
+                    "the load of " + LoadCheck.names(unknown) + " is unknown and was estimated from ownership");
         }
         int tables = tables().size();
         if (tables > 1 && !files.hasTableSizes()) {
-            all.add("each node's load is split evenly over "
+            allAssumptions.add("each node's load is split evenly over "
                     + (keyspaces.size() > 1 ? keyspaces.size() + " keyspaces" : tables + " tables"));
         }
-        return all;
+        return allAssumptions;
     }
 
     /** Returns sentences about inputs that contradict each other. */

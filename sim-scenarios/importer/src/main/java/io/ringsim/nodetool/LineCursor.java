@@ -21,7 +21,7 @@ final class LineCursor {
     private int at;
     private int failedAt = 1;
     private String failedWord = "";
-    private String what = "";
+    private String failureMessage = "";
     private String remedy = "";
 
     LineCursor(Source source, int number) {
@@ -149,19 +149,19 @@ final class LineCursor {
     <T> Optional<T> fail(int column, String word, String problem, String suggestion) {
         failedAt = column;
         failedWord = word;
-        what = problem;
+        failureMessage = problem;
         remedy = suggestion;
         return Optional.empty();
     }
 
     void report(Problems problems) {
-        problems.error(place(failedAt, failedWord), what, remedy);
+        problems.error(place(failedAt, failedWord), failureMessage, remedy);
     }
 
     /** Reports the stored problem, if any, as a warning. */
     void warn(Problems problems) {
-        if (!what.isEmpty()) {
-            problems.warning(place(failedAt, failedWord), what, remedy);
+        if (!failureMessage.isEmpty()) {
+            problems.warning(place(failedAt, failedWord), failureMessage, remedy);
         }
     }
 

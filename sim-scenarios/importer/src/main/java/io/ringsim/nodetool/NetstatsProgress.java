@@ -190,8 +190,9 @@ public record NetstatsProgress(String mode, List<Peer> peers, Optional<Duration>
     }
 
     private static Optional<Duration> timeFor(long bytes, double rate) {
-        return bytes == 0
-                ? Optional.of(Duration.ZERO)
-                : rate == 0 ? Optional.empty() : Optional.of(Duration.ofSeconds((long) Math.ceil(bytes / rate)));
+        if (bytes == 0) {
+            return Optional.of(Duration.ZERO);
+        }
+        return rate == 0 ? Optional.empty() : Optional.of(Duration.ofSeconds((long) Math.ceil(bytes / rate)));
     }
 }

@@ -46,15 +46,17 @@ record NodetoolListing(Source source, boolean isRing, List<NodeLine> rows) {
         if (rows.stream().noneMatch(row -> row.datacenter().isEmpty())) {
             return this;
         }
-        Map<String, String> known = new HashMap<>();
-        other.ifPresent(listing -> listing.rows.forEach(row -> known.put(row.address(), row.datacenter())));
+        Map<String, String> datacenterByAddress = new HashMap<>();
+        other.ifPresent(
+                listing -> listing.rows.forEach(row -> datacenterByAddress.put(row.address(), row.datacenter())));
         Set<String> taken = new HashSet<>();
         rows.forEach(row -> taken.add(row.datacenter()));
         String fallback = taken.contains(DEFAULT_DATACENTER) ? "unnamed" : DEFAULT_DATACENTER;
         var named = new ArrayList<NodeLine>();
         Optional<NodeLine> guessed = Optional.empty();
         for (NodeLine row : rows) {
-            String datacenter = row.datacenter().isEmpty() ? known.getOrDefault(row.address(), "") : row.datacenter();
+            String datacenter =
+                    row.datacenter().isEmpty() ? datacenterByAddress.getOrDefault(row.address(), "") : row.datacenter();
             if (datacenter.isEmpty()) {
                 guessed = guessed.or(() -> Optional.of(row));
             }

@@ -41,7 +41,7 @@ final class PastedOutput {
         return Source.of(
                 pasted.name(),
                 plain(pasted).lines().stream()
-                        .map(line -> QUOTE.matcher(line).replaceFirst(found -> " ".repeat(found.end())))
+                        .map(line -> QUOTE.matcher(line).replaceFirst(match -> " ".repeat(match.end())))
                         .collect(Collectors.joining("\n")));
     }
 
@@ -54,7 +54,7 @@ final class PastedOutput {
         return line.indexOf('*') < 0 && line.indexOf('`') < 0 && line.indexOf('\u001B') < 0
                 ? line
                 : EMPHASIS.matcher(line)
-                        .replaceAll(found -> " ".repeat(found.group().length()));
+                        .replaceAll(match -> " ".repeat(match.group().length()));
     }
 
     /** Replaces all kinds of whitespace with spaces, and the dashes that word processors insert with minus signs. */
@@ -63,8 +63,15 @@ final class PastedOutput {
             return line;
         }
         var plain = new StringBuilder(line.length());
-        line.chars().forEach(c -> plain.append(isBlank(c) ? ' ' : isDash(c) ? '-' : (char) c));
+        line.chars().forEach(c -> plain.append(plainCharacter(c)));
         return plain.toString();
+    }
+
+    private static char plainCharacter(int c) {
+        if (isBlank(c)) {
+            return ' ';
+        }
+        return isDash(c) ? '-' : (char) c;
     }
 
     private static boolean isBlank(int c) {

@@ -53,13 +53,16 @@ public final class RingFiles {
     }
 
     private static ImportedRing fromListing(
-            NodetoolListing read, Optional<NodetoolListing> other, Optional<Partitioner> given, Problems problems) {
+            NodetoolListing read,
+            Optional<NodetoolListing> other,
+            Optional<Partitioner> explicitPartitioner,
+            Problems problems) {
         NodetoolListing listing = read.withDatacenters(other, problems);
         List<String> texts = listing.rows().stream()
                 .map(NodeLine::token)
                 .filter(text -> !text.isEmpty())
                 .toList();
-        Partitioner partitioner = given.orElseGet(() -> ListedTokenParser.partitionerOf(texts));
+        Partitioner partitioner = explicitPartitioner.orElseGet(() -> ListedTokenParser.partitionerOf(texts));
         if (ListedTokenParser.areForRandom(partitioner, texts)) {
             problems.warning(
                     listing.source(),
@@ -154,10 +157,11 @@ public final class RingFiles {
      * Builds a ring from {@code describering}. The first replica of a range is taken as the owner of its end token,
      * which holds for any strategy that covers all datacenters with data.
      */
-    private static ImportedRing fromDescribeRing(DescribeRing listing, Optional<Partitioner> given, Problems problems) {
+    private static ImportedRing fromDescribeRing(
+            DescribeRing listing, Optional<Partitioner> explicitPartitioner, Problems problems) {
         List<String> texts =
                 listing.ranges().stream().map(range -> range.end().text()).toList();
-        Partitioner partitioner = given.orElseGet(() -> ListedTokenParser.partitionerOf(texts));
+        Partitioner partitioner = explicitPartitioner.orElseGet(() -> ListedTokenParser.partitionerOf(texts));
         var ends = new ListedTokenParser(partitioner, problems);
         var starts = new ListedTokenParser(partitioner, problems);
         Map<DescribeRing.Replica, List<Token>> nodes = new LinkedHashMap<>();

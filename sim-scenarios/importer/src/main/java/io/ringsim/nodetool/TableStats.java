@@ -136,6 +136,9 @@ public record TableStats(
 
     /** Returns the mean uncompressed size of a partition, or 0. */
     public long partitionBytes() {
-        return partitions == 0 ? 0 : Math.round(bytes / (compressionRatio == 0 ? 1 : compressionRatio) / partitions);
+        if (partitions == 0) {
+            return 0;
+        }
+        return Math.round(bytes / (compressionRatio == 0 ? 1 : compressionRatio) / partitions);
     }
 }

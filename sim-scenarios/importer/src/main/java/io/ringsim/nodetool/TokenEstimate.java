@@ -73,7 +73,7 @@ final class TokenEstimate {
 
     private void replay(String datacenter, List<ImportedNode> nodes, int configured) {
         for (int factor : IntStream.of(configured, strategy.replicationFactor(datacenter))
-                .filter(each -> each > 0)
+                .filter(candidate -> candidate > 0)
                 .distinct()
                 .toArray()) {
             for (var order : AllocatorReplay.orders(nodes)) {
@@ -181,9 +181,10 @@ final class TokenEstimate {
         }
         var even = new TreeMap<NodeId, Double>();
         nodes.forEach(node -> even.put(node.node(), (double) node.tokenCount()));
-        return allocationFactor.isEmpty()
-                ? ring
-                : OwnershipFit.of(ring, strategy, allocated == null ? even : allocated.ownership(strategy));
+        if (allocationFactor.isEmpty()) {
+            return ring;
+        }
+        return OwnershipFit.of(ring, strategy, allocated == null ? even : allocated.ownership(strategy));
     }
 
     private List<Token> randomTokens(ImportedNode node, Randomness random) {
@@ -203,14 +204,18 @@ final class TokenEstimate {
             return kind + " (all " + owns.size() + " shares match)";
         }
         return "tokens fitted to Owns within " + Amounts.decimal(Math.max(0.1, deviation(sample) * 100), 1)
-                + " points ("
-                + (allocationFactor.isEmpty()
-                        ? "the real tokens are random"
-                        : replayed.isEmpty()
-                                ? "the ring is too large to replay the allocator"
-                                : matched.isEmpty()
-                                        ? "the allocator's shares do not match"
-                                        : "the allocator's shares match only in " + String.join(", ", matched))
-                + ")";
+                + " points (" + reasonForFitting() + ")";
+    }
+
+    private String reasonForFitting() {
+        if (allocationFactor.isEmpty()) {
+            return "the real tokens are random";
+        }
+        if (replayed.isEmpty()) {
+            return "the ring is too large to replay the allocator";
+        }
+        return matched.isEmpty()
+                ? "the allocator's shares do not match"
+                : "the allocator's shares match only in " + String.join(", ", matched);
     }
 }

@@ -13,7 +13,11 @@ public enum UpOrDown {
     }
 
     static UpOrDown ofLetter(char letter) {
-        return letter == 'U' ? UP : letter == 'D' ? DOWN : UNKNOWN;
+        return switch (letter) {
+            case 'U' -> UP;
+            case 'D' -> DOWN;
+            default -> UNKNOWN;
+        };
     }
 
     /** Returns the word that {@code nodetool ring} prints, such as {@code Up}. */

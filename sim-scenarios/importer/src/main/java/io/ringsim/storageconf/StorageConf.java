@@ -96,10 +96,10 @@ public final class StorageConf {
      */
     public static StorageConf parse(Source source, Problems problems) {
         var root = XmlElement.parse(source.limitedTo(Source.MAX_SETTINGS_BYTES, Source.MAX_SETTINGS_BYTES), problems);
-        root.filter(found -> !found.name().equals("Storage"))
-                .ifPresent(found -> problems.error(
-                        found.tag(),
-                        "<" + found.name() + "> is not the root of storage-conf.xml",
+        root.filter(element -> !element.name().equals("Storage"))
+                .ifPresent(element -> problems.error(
+                        element.tag(),
+                        "<" + element.name() + "> is not the root of storage-conf.xml",
                         "the root element must be <Storage>"));
         problems.throwIfAny();
         var conf = new StorageConf(root.orElseThrow(), problems);
@@ -124,14 +124,14 @@ public final class StorageConf {
     }
 
     private void readElements() {
-        var known = new ArrayList<>(List.of("Keyspaces", "DataFileDirectories", "Seeds"));
+        var knownElements = new ArrayList<>(List.of("Keyspaces", "DataFileDirectories", "Seeds"));
         for (var element : StorageConfElement.values()) {
-            known.add(element.xml());
+            knownElements.add(element.xml());
             child(root, element.xml())
-                    .flatMap(found -> checked(found, element::check))
+                    .flatMap(child -> checked(child, element::check))
                     .ifPresent(value -> values.put(element, value));
         }
-        warnOfOthers(root, known);
+        warnOfOthers(root, knownElements);
         require(root, StorageConfElement.PARTITIONER.xml(), "org.apache.cassandra.dht.RandomPartitioner");
         require(root, StorageConfElement.COMMIT_LOG.xml(), "/var/lib/cassandra/commitlog");
         require(root, StorageConfElement.COMMIT_LOG_SYNC.xml(), "periodic");
@@ -148,18 +148,18 @@ public final class StorageConf {
 
     /** Returns the first child with the name, unless it is empty. */
     private Optional<XmlElement> child(XmlElement parent, String name) {
-        var all = parent.children(name);
-        all.stream()
+        var matches = parent.children(name);
+        matches.stream()
                 .skip(1)
                 .forEach(again -> problems.warning(
                         again.tag(), "<" + name + "> appears twice, and only the first applies", "remove one of them"));
-        all.forEach(each -> warnOfOthers(each, List.of()));
-        return all.stream().findFirst().filter(first -> !first.text().isEmpty());
+        matches.forEach(match -> warnOfOthers(match, List.of()));
+        return matches.stream().findFirst().filter(first -> !first.text().isEmpty());
     }
 
     private void require(XmlElement parent, String name, String example) {
         var first = parent.children(name).stream().findFirst();
-        if (first.filter(found -> !found.text().isEmpty()).isEmpty()) {
+        if (first.filter(element -> !element.text().isEmpty()).isEmpty()) {
             problems.error(
                     first.orElse(parent).tag(),
                     "<" + parent.name() + "> has no <" + name + ">",
@@ -170,9 +170,10 @@ public final class StorageConf {
     /** Returns the members of a list such as {@code <Seeds>}, which needs at least one. */
     private List<XmlElement> group(String group, String member, String example) {
         var groups = root.children(group);
-        groups.forEach(each -> warnOfOthers(each, List.of(member)));
-        var members =
-                groups.stream().flatMap(each -> each.children(member).stream()).toList();
+        groups.forEach(groupElement -> warnOfOthers(groupElement, List.of(member)));
+        var members = groups.stream()
+                .flatMap(groupElement -> groupElement.children(member).stream())
+                .toList();
         if (members.isEmpty()) {
             problems.error(
                     (groups.isEmpty() ? root : groups.get(0)).tag(),
@@ -200,13 +201,13 @@ public final class StorageConf {
         }
     }
 
-    private void warnOfOthers(XmlElement parent, List<String> known) {
+    private void warnOfOthers(XmlElement parent, List<String> knownElements) {
         for (var child : parent.children()) {
-            if (!known.contains(child.name())) {
+            if (!knownElements.contains(child.name())) {
                 problems.warning(
                         child.tag(),
                         "Cassandra 0.6 has no <" + child.name() + "> element in <" + parent.name() + "> and ignores it",
-                        known.isEmpty() ? "remove it" : Suggestion.remedy(child.name(), known));
+                        knownElements.isEmpty() ? "remove it" : Suggestion.remedy(child.name(), knownElements));
             }
         }
     }
@@ -254,7 +255,7 @@ public final class StorageConf {
     private Value part(XmlElement keyspace, String name, String example, Consumer<String> rule) {
         require(keyspace, name, example);
         return child(keyspace, name)
-                .flatMap(found -> checked(found, rule))
+                .flatMap(element -> checked(element, rule))
                 .orElseGet(() -> new Value("", keyspace.content()));
     }
 
@@ -315,7 +316,7 @@ public final class StorageConf {
         var unwanted = isBatch ? StorageConfElement.COMMIT_LOG_SYNC_PERIOD : StorageConfElement.COMMIT_LOG_SYNC_WINDOW;
         if (root.children(wanted.xml()).stream()
                 .limit(1)
-                .allMatch(found -> found.text().isEmpty())) {
+                .allMatch(element -> element.text().isEmpty())) {
             problems.error(
                     place(StorageConfElement.COMMIT_LOG_SYNC),
                     mode + " needs <" + wanted.xml() + ">",
@@ -347,8 +348,8 @@ public final class StorageConf {
 
     /** Returns the value of an element or else its default, which is an empty string if it has none. */
     public String text(StorageConfElement element) {
-        var found = values.get(element);
-        return found == null ? element.fallback() : found.text();
+        var setting = values.get(element);
+        return setting == null ? element.fallback() : setting.text();
     }
 
     public int integer(StorageConfElement element) {
@@ -365,8 +366,8 @@ public final class StorageConf {
 
     /** Returns the position of an element's value, or of the root element if it is absent. */
     public SourceSpan place(StorageConfElement element) {
-        var found = values.get(element);
-        return found == null ? root.tag() : found.place();
+        var setting = values.get(element);
+        return setting == null ? root.tag() : setting.place();
     }
 
     public List<Value> seeds() {

@@ -106,7 +106,7 @@ public enum StorageConfElement {
             var unused = Path.of(value);
         } catch (InvalidPathException invalid) {
             throw new MalformedTextException(
-                    "'" + value + "' is not a valid path", "use ASCII characters, or a UTF-8 locale");
+                    "'" + value + "' is not a valid path", "use ASCII characters, or a UTF-8 locale", invalid);
         }
     }
 
@@ -134,16 +134,16 @@ public enum StorageConfElement {
     }
 
     /** Returns the rule for a class of a subpackage of Cassandra. As in 0.6, the name must include the package. */
-    static Consumer<String> className(String subpackage, String... known) {
+    static Consumer<String> className(String subpackage, String... supportedClasses) {
         var prefix = "org.apache.cassandra." + subpackage + ".";
         return value -> {
-            if (Stream.of(known).noneMatch(name -> value.equals(prefix + name))) {
+            if (Stream.of(supportedClasses).noneMatch(name -> value.equals(prefix + name))) {
                 var simple = value.substring(value.lastIndexOf('.') + 1);
                 throw new MalformedTextException(
                         "the class '" + value + "' is not known",
-                        List.of(known).contains(simple)
+                        List.of(supportedClasses).contains(simple)
                                 ? "use " + prefix + simple
-                                : "use one of " + String.join(", ", known) + ", with the prefix " + prefix);
+                                : "use one of " + String.join(", ", supportedClasses) + ", with the prefix " + prefix);
             }
         };
     }
@@ -205,7 +205,8 @@ public enum StorageConfElement {
         try {
             return Integer.parseInt(value);
         } catch (NumberFormatException invalid) {
-            throw new MalformedTextException("'" + value + "' is not an integer", "use an integer below 2147483648");
+            throw new MalformedTextException(
+                    "'" + value + "' is not an integer", "use an integer below 2147483648", invalid);
         }
     }
 }

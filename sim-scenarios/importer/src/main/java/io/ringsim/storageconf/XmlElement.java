@@ -112,13 +112,13 @@ record XmlElement(
             var whole = content.source().line(line);
             int end = line == content.line() ? Math.min(whole.length(), content.column() - 1) : whole.length();
             int start = whole.lastIndexOf('<', end - 1);
-            var found = wanted.matcher(whole).region(Math.max(0, start), end);
-            if (found.find()) {
+            var matcher = wanted.matcher(whole).region(Math.max(0, start), end);
+            if (matcher.find()) {
                 return Optional.of(new SourceSpan(
                         content.source(),
                         line,
-                        found.start(1) + 1,
-                        found.group(1).length()));
+                        matcher.start(1) + 1,
+                        matcher.group(1).length()));
             } else if (start >= 0) {
                 break;
             }

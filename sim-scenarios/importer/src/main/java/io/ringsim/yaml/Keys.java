@@ -162,13 +162,13 @@ public final class Keys {
         }
     }
 
-    public void error(String key, String what, String remedy) {
-        problems.error(placeOfValue(key), what, remedy);
+    public void error(String key, String message, String remedy) {
+        problems.error(placeOfValue(key), message, remedy);
     }
 
     /** Reports an error at the position of the whole mapping. */
-    public void error(String what, String remedy) {
-        problems.error(place(), what, remedy);
+    public void error(String message, String remedy) {
+        problems.error(place(), message, remedy);
     }
 
     /** Reports every key that was never requested as unknown. A misspelled key is not also reported as missing. */

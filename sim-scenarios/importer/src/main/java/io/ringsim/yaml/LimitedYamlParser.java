@@ -86,9 +86,9 @@ final class LimitedYamlParser implements Parser {
                         "use fewer aliases, and none that contains itself");
             }
         } else if (event instanceof ScalarEvent scalar) {
-            long own = 1L + scalar.getValue().length();
-            size += own;
-            scalar.getAnchor().ifPresent(anchor -> sizes.put(anchor, own));
+            long scalarSize = 1L + scalar.getValue().length();
+            size += scalarSize;
+            scalar.getAnchor().ifPresent(anchor -> sizes.put(anchor, scalarSize));
         } else if (event instanceof CollectionStartEvent start) {
             if (open.size() > Yaml.Reader.MAX_DEPTH) {
                 throw tooLarge(event, "is nested too deeply", "the maximum is " + Yaml.Reader.MAX_DEPTH + " levels");

@@ -20,9 +20,9 @@ public record MappingSchema(Map<String, String> keys, List<String> required, Lis
 
     /** Returns a copy with an additional optional key. */
     public MappingSchema optionalKey(String key, String type) {
-        var more = new LinkedHashMap<>(keys);
-        more.put(key, type);
-        return new MappingSchema(more, required, rules);
+        var extendedKeys = new LinkedHashMap<>(keys);
+        extendedKeys.put(key, type);
+        return new MappingSchema(extendedKeys, required, rules);
     }
 
     /** Returns a copy with an additional required key. */
@@ -35,18 +35,18 @@ public record MappingSchema(Map<String, String> keys, List<String> required, Lis
         return new MappingSchema(keys, required, with(rules, rule));
     }
 
-    private static List<String> with(List<String> some, String another) {
-        var more = new ArrayList<>(some);
-        more.add(another);
-        return List.copyOf(more);
+    private static List<String> with(List<String> names, String another) {
+        var extended = new ArrayList<>(names);
+        extended.add(another);
+        return List.copyOf(extended);
     }
 
     /** Returns a copy with the keys and constraints of the other schema appended. */
     public MappingSchema and(MappingSchema other) {
-        var more = new LinkedHashMap<>(keys);
-        more.putAll(other.keys);
+        var mergedKeys = new LinkedHashMap<>(keys);
+        mergedKeys.putAll(other.keys);
         return new MappingSchema(
-                more,
+                mergedKeys,
                 Stream.concat(required.stream(), other.required.stream()).toList(),
                 Stream.concat(rules.stream(), other.rules.stream()).toList());
     }

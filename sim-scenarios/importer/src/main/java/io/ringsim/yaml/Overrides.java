@@ -77,13 +77,7 @@ public final class Overrides {
         }
         boolean isEmpty = in instanceof Yaml.Scalar scalar && scalar.isNull();
         if (!(in instanceof Yaml.Mapping) && !isEmpty) {
-            problems.error(
-                    place,
-                    "the scenario has no entry " + key,
-                    in instanceof Yaml.Sequence list
-                            ? "use the index of a list item, counted from 0; the list has "
-                                    + list.items().size()
-                            : "give the full path of the key, separated by dots");
+            problems.error(place, "the scenario has no entry " + key, remedyForMissingEntry(in));
             return in;
         }
         var entries = new LinkedHashMap<String, Yaml.Entry>();
@@ -103,5 +97,12 @@ public final class Overrides {
         Yaml old = before == null ? new Yaml.Scalar(place, "", true, false, false) : before.value();
         entries.put(key, new Yaml.Entry(place, replaced(old, path, depth + 1, value, place, problems)));
         return new Yaml.Mapping(in.place(), entries);
+    }
+
+    private static String remedyForMissingEntry(Yaml parent) {
+        return parent instanceof Yaml.Sequence list
+                ? "use the index of a list item, counted from 0; the list has "
+                        + list.items().size()
+                : "give the full path of the key, separated by dots";
     }
 }

@@ -282,21 +282,21 @@ public sealed interface Yaml {
         }
 
         /** Applies the merge key {@code <<}. Own keys win over merged keys, and earlier mappings over later ones. */
-        private Map<String, Entry> merged(Map<String, Entry> own) {
-            Entry merge = own.remove("<<");
+        private Map<String, Entry> merged(Map<String, Entry> explicitEntries) {
+            Entry merge = explicitEntries.remove("<<");
             if (merge == null) {
-                return own;
+                return explicitEntries;
             }
-            var all = new LinkedHashMap<String, Entry>();
+            var mergedEntries = new LinkedHashMap<String, Entry>();
             for (Yaml item : merge.value() instanceof Sequence list ? list.items() : List.of(merge.value())) {
                 if (item instanceof Mapping other) {
-                    other.entries().forEach(all::putIfAbsent);
+                    other.entries().forEach(mergedEntries::putIfAbsent);
                 } else {
                     error(merge.key(), "<< can merge only mappings", "use <<: *anchor, or <<: [*first, *second]");
                 }
             }
-            all.putAll(own);
-            return all;
+            mergedEntries.putAll(explicitEntries);
+            return mergedEntries;
         }
 
         /**

@@ -106,8 +106,8 @@ final class StartedTestRing {
 
     synchronized int add() {
         int number = nodes.add();
-        var all = nodes.contactPoints();
-        addresses.put(number, all.get(all.size() - 1));
+        var contactPoints = nodes.contactPoints();
+        addresses.put(number, contactPoints.get(contactPoints.size() - 1));
         awaitSessions(number, true);
         return number;
     }

@@ -134,11 +134,11 @@ final class TestSessions {
     }
 
     private static boolean hasNoticed(CqlSession session, InetSocketAddress address, boolean isRunning) {
-        var known = session.getMetadata().getNodes().values().stream()
+        var driverNodes = session.getMetadata().getNodes().values().stream()
                 .filter(node -> node.getEndPoint().resolve().equals(address));
         return isRunning
-                ? known.anyMatch(node -> isUsable(session, node))
-                : known.allMatch(node -> node.getOpenConnections() == 0);
+                ? driverNodes.anyMatch(node -> isUsable(session, node))
+                : driverNodes.allMatch(node -> node.getOpenConnections() == 0);
     }
 
     /** The node's state alone is not enough: the control connection may be open before the pool. */

@@ -89,7 +89,8 @@ final class AssertionFacts {
         if (state.isPresent() && state.get().knowledge().view().ring().size() > 0) {
             members = state.get().knowledge().view().ring();
             var keyspace = state.get().schema().keyspace(table.keyspace());
-            replication = keyspace.map(known -> known.keyspace().replication()).orElse(replication);
+            replication = keyspace.map(definition -> definition.keyspace().replication())
+                    .orElse(replication);
         }
         return DataLocation.of(table, key, members, replication.replicas(members, key.token()));
     }

@@ -103,7 +103,8 @@ final class ChangeAssertions implements RingObserver {
             var node = change.placement().node();
             var next = entry.topology()
                     .placementOf(node)
-                    .filter(own -> own.state().equals(change.placement().state()));
+                    .filter(placement ->
+                            placement.state().equals(change.placement().state()));
             boolean switches = next.isPresent() && !next.get().equals(change.placement());
             if (switches || (next.isEmpty() && isNewRing && !isRemoved(entry, node))) {
                 checkStep(change, base, baseView, entry);
@@ -116,13 +117,17 @@ final class ChangeAssertions implements RingObserver {
             }
         }
         versionEpoch = isNewRing ? entry.epoch() : versionEpoch;
+        addStartedChanges(base, entry, names);
+    }
+
+    private void addStartedChanges(ClusterMetadata base, ClusterMetadata entry, List<String> keyspaces) {
         for (var started : entry.topology().placements()) {
             var node = started.node();
             boolean isOwnChange = started.status() != Status.NORMAL && started.status() != Status.REMOVING;
             if (isOwnChange
                     && !pending.containsKey(node)
                     && !base.topology().placements().contains(started)) {
-                pending.put(node, new Change(started, entry.epoch(), new TreeSet<>(names), new ArrayList<>()));
+                pending.put(node, new Change(started, entry.epoch(), new TreeSet<>(keyspaces), new ArrayList<>()));
                 boolean wasRefused =
                         refused.getOrDefault(node, -1) == started.state().generation();
                 Assertion.REFUSED_CHANGE_NOT_IN_LOG.check(
@@ -174,12 +179,12 @@ final class ChangeAssertions implements RingObserver {
     /** Returns whether a node has received a range, by transfers that were planned for its present old and new replicas. */
     private static boolean hasStreamed(Change change, Keyspace keyspace, ReplicaChange moved, NodeId gaining) {
         var received = new ArrayList<TokenRange>();
-        for (var each : change.streamed()) {
-            var transfer = each.transfer();
+        for (var streamed : change.streamed()) {
+            var transfer = streamed.transfer();
             if (transfer.to().equals(gaining) && transfer.keyspace().equals(keyspace.name())) {
-                var view = each.planned().view();
+                var view = streamed.planned().view();
                 var end = transfer.range().right(); // the range may have had several parts in that ring
-                if (each.planned().keyspaces().contains(keyspace)
+                if (streamed.planned().keyspaces().contains(keyspace)
                         && keyspace.replication().replicas(view.ring(), end).containsAll(moved.before())
                         && keyspace.replication()
                                 .replicas(after(view, change.placement().node()), end)
@@ -227,7 +232,7 @@ final class ChangeAssertions implements RingObserver {
 
     private void onEnded(Request request, Operation.Outcome outcome, Node.State state) {
         var node = state.node();
-        var known = state.knowledge();
+        var knowledge = state.knowledge();
         if (request instanceof Decommission && outcome instanceof Operation.Completed) {
             long hints = ring.requests().pendingHints(node);
             Assertion.DECOMMISSION_LEAVES_NO_HINTS.check(hints == 0, "%s has %s hints", node, hints);
@@ -240,7 +245,7 @@ final class ChangeAssertions implements RingObserver {
             var chosen = ring.node(node).operation().map(cleanup -> epochs.lowerEntry(cleanup.started()));
             long epoch = chosen.map(Map.Entry::getValue).orElse(0L);
             Assertion.CLEANUP_FOLLOWS_CONFIRMATION.check(
-                    known.topologyEpoch() >= epoch, "%s lacks epoch %s", node, epoch);
+                    knowledge.topologyEpoch() >= epoch, "%s lacks epoch %s", node, epoch);
         } else if (!request.statuses().isEmpty()
                 && !(request instanceof Drain)
                 && newest != null

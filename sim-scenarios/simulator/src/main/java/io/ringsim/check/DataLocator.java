@@ -125,11 +125,11 @@ public record DataLocator(RingInspector ring, TokenRing members, ReplicationStra
 
     /** Returns the average size of the initial copies of the ranges. */
     private long bytesIn(Coverage ranges) {
-        long all = ring.disks().initial().values().stream()
+        long totalBytes = ring.disks().initial().values().stream()
                 .mapToLong(store -> store.table(table).bytesIn(ranges))
                 .sum();
         var token = ranges.ranges().get(0).right();
-        return all
+        return totalBytes
                 / Math.max(
                         1,
                         firstReplication().replicas(ring.design().ring(), token).size());

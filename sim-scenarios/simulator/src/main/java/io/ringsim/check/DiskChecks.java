@@ -94,9 +94,9 @@ public record DiskChecks(RingInspector ring, RunLog log, InvariantChecks invaria
                         : List.<Key>of();
                 tally.examined(1);
                 locator.foreign(node.id(), owned, key -> true)
-                        .ifPresent(found -> locator.foreign(
+                        .ifPresent(violation -> locator.foreign(
                                         node.id(), owned, key -> Collections.binarySearch(initial, key) >= 0)
-                                .ifPresentOrElse(tally::violation, () -> tally.add(found, exemption)));
+                                .ifPresentOrElse(tally::violation, () -> tally.add(violation, exemption)));
             });
         }
     }
@@ -125,7 +125,7 @@ public record DiskChecks(RingInspector ring, RunLog log, InvariantChecks invaria
                     .map(problem -> Violation.of(
                             ViolationKind.FILE_CORRUPT, node + " has a corrupt file: " + problem, node.id()));
             var cause = rules().corruptFile(node.id());
-            damage.ifPresent(found -> tally.add(found, cause));
+            damage.ifPresent(violation -> tally.add(violation, cause));
             if (damage.isEmpty() && cause.isPresent()) {
                 tally.skip(cause.get().evidence());
             }

@@ -103,7 +103,7 @@ final class DiskContents {
 
     private static Optional<DataLocation.Finding> unindexed(
             TableStore store, List<Partition> partitions, Partitioner partitioner) throws IOException {
-        var all = RangeQuery.all(store.table().id(), partitioner, Integer.MAX_VALUE);
+        var fullScan = RangeQuery.all(store.table().id(), partitioner, Integer.MAX_VALUE);
         for (var index : store.table().indexed()) {
             var unlisted = new TreeMap<Long, SortedSet<Key>>();
             for (var partition : partitions) {
@@ -114,7 +114,7 @@ final class DiskContents {
             }
             for (var term : unlisted.entrySet()) {
                 var keys = term.getValue();
-                store.read(all.among(new Candidates.Indexed(index, term.getKey())), Tracing.NONE)
+                store.read(fullScan.among(new Candidates.Indexed(index, term.getKey())), Tracing.NONE)
                         .partitions()
                         .forEach(listed -> keys.remove(listed.key()));
                 if (!keys.isEmpty()) {

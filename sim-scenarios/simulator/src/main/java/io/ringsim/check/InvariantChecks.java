@@ -150,10 +150,10 @@ public final class InvariantChecks {
 
     /** Returns the results so far, keyed by the title of the check. */
     public Map<String, CheckResult> soFar() {
-        var all = new LinkedHashMap<String, CheckResult>();
-        tallies.forEach((check, tally) -> all.put(check.title(), tally.result()));
-        customTallies.forEach((name, tally) -> all.put(name, tally.result()));
-        return all;
+        var results = new LinkedHashMap<String, CheckResult>();
+        tallies.forEach((check, tally) -> results.put(check.title(), tally.result()));
+        customTallies.forEach((name, tally) -> results.put(name, tally.result()));
+        return results;
     }
 
     /** Returns whether an invariant that must hold at all times has been violated. */

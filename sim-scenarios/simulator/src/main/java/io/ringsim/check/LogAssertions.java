@@ -82,8 +82,9 @@ public final class LogAssertions implements RingObserver, NetworkObserver {
             }
         } else if (entry.topology().departureOf(node, -1).isPresent()
                 && entry.topology().placementOf(node).isEmpty()) {
-            boolean isMember =
-                    stateOf(node).filter(own -> own.record().isMember()).isPresent();
+            boolean isMember = stateOf(node)
+                    .filter(nodeState -> nodeState.record().isMember())
+                    .isPresent();
             Assertion.DEPARTED_NODE_STOPS.check(!isMember, "%s remains a member after %s", node, entry);
         }
     }
@@ -130,14 +131,14 @@ public final class LogAssertions implements RingObserver, NetworkObserver {
             if (!reached.isBusy()) {
                 changes.onConfirmed(from, to, reached.epoch());
             }
-            stateOf(from).filter(own -> !own.mode().hasLeft()).ifPresent(own -> checkView(own, reached.epoch()));
+            stateOf(from).filter(state -> !state.mode().hasLeft()).ifPresent(own -> checkView(own, reached.epoch()));
         } else if (message instanceof StorageMessage storage && needsEpoch(storage)) {
             long stamp = storage instanceof StorageMessage.Stamped stamped ? stamped.epoch() : 0;
-            long own = stateOf(from)
+            long senderEpoch = stateOf(from)
                     .map(state -> state.knowledge().topologyEpoch())
                     .orElse(0L);
             Assertion.MESSAGES_CARRY_EPOCH.check(
-                    stamp >= own, "%s of %s has epoch %s, not %s", storage.kind(), from, stamp, own);
+                    stamp >= senderEpoch, "%s of %s has epoch %s, not %s", storage.kind(), from, stamp, senderEpoch);
         }
     }
 
@@ -154,10 +155,10 @@ public final class LogAssertions implements RingObserver, NetworkObserver {
         boolean isDerived = false;
         for (var link :
                 state.record().metadata().committed().orElseThrow().history().links()) {
-            var known = link.epoch() >= confirmed ? chosen.get(link) : null;
-            isDerived |= known != null
-                    && known.view().ring().equals(view.ring())
-                    && known.view().futureRings().equals(view.futureRings());
+            var chosenEntry = link.epoch() >= confirmed ? chosen.get(link) : null;
+            isDerived |= chosenEntry != null
+                    && chosenEntry.view().ring().equals(view.ring())
+                    && chosenEntry.view().futureRings().equals(view.futureRings());
         }
         Assertion.VIEW_DERIVES_FROM_ENTRY.check(
                 isDerived, "%s confirms epoch %s with the view %s", state.node(), confirmed, view);

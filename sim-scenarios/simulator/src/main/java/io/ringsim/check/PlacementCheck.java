@@ -105,8 +105,8 @@ final class PlacementCheck {
         var changed = new TreeSet<Token>(Comparator.naturalOrder());
         changed.addAll(after.tokens());
         changed.removeAll(before.tokens());
-        var all = new ArrayList<>(changed).subList(0, Math.min(TOKENS_MAX, changed.size()));
-        var sample = new ArrayList<>(all);
+        var newTokens = new ArrayList<>(changed).subList(0, Math.min(TOKENS_MAX, changed.size()));
+        var sample = new ArrayList<>(newTokens);
         var others = before.tokens();
         int step = Math.max(1, others.size() / TOKENS_MAX);
         for (int i = 0; i < others.size(); i += step) {

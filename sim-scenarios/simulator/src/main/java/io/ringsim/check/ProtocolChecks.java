@@ -73,23 +73,23 @@ public sealed interface ProtocolChecks {
         private static CheckResult unconfirmedRanges(List<Node.State> states, NodeId mover) {
             var byNode = new TreeMap<NodeId, RingKnowledge>();
             states.forEach(state -> byNode.put(state.node(), state.knowledge()));
-            var own = byNode.get(mover);
-            var started = own == null ? Optional.<Endpoint>empty() : stateIn(own, mover);
-            if (own == null || started.isEmpty()) {
+            var moverKnowledge = byNode.get(mover);
+            var started = moverKnowledge == null ? Optional.<Endpoint>empty() : stateIn(moverKnowledge, mover);
+            if (moverKnowledge == null || started.isEmpty()) {
                 return CheckResult.of(0, List.of());
             }
-            long epoch = own.topologyEpoch();
-            Predicate<NodeId> isUnaware = node -> own.up().contains(node)
+            long epoch = moverKnowledge.topologyEpoch();
+            Predicate<NodeId> isUnaware = node -> moverKnowledge.up().contains(node)
                     && Stream.ofNullable(byNode.get(node))
                             .anyMatch(peer -> !stateIn(peer, mover).equals(started)
                                     && peer.topology()
-                                            .filter(known -> known.epoch() < epoch)
+                                            .filter(topology -> topology.epoch() < epoch)
                                             .isPresent());
-            var ring = own.view().ring();
+            var ring = moverKnowledge.view().ring();
             var violations = new LinkedHashSet<Violation>();
-            for (var keyspace : own.keyspaces()) {
+            for (var keyspace : moverKnowledge.keyspaces()) {
                 var strategy = keyspace.replication();
-                var after = own.view().futureRings().getOrDefault(mover, ring.without(mover));
+                var after = moverKnowledge.view().futureRings().getOrDefault(mover, ring.without(mover));
                 for (var change : ReplicaChange.between(ring, after, strategy)) {
                     var unaware =
                             change.before().stream().filter(isUnaware).sorted().toList();

@@ -84,8 +84,8 @@ public final class ReplicaComparison {
                                 .add(difference));
             }
         });
-        differences.forEach((node, all) -> {
-            var first = all.get(0);
+        differences.forEach((node, nodeDifferences) -> {
+            var first = nodeDifferences.get(0);
             var location = new DataLocator(ring, members, replication, table)
                     .of(first.key())
                     .sentBy(first.senders(), node);
@@ -94,11 +94,11 @@ public final class ReplicaComparison {
                             node + (ring.node(node).isRunning() ? "" : ", which is down,")
                                     + " differs from the other replicas: it lacks the latest write or deletion of "
                                     + Amounts.count(
-                                            all.stream()
+                                            nodeDifferences.stream()
                                                     .mapToLong(Difference::rows)
                                                     .sum(),
                                             "row") + " in "
-                                    + Amounts.count(all.size(), "partition") + " of " + table
+                                    + Amounts.count(nodeDifferences.size(), "partition") + " of " + table
                                     + ", starting with the " + (first.isDeleted() ? "deletion" : "write") + " of row "
                                     + name(first.row()) + " of key " + DataLocation.name(first.key()),
                             node)
@@ -133,22 +133,25 @@ public final class ReplicaComparison {
                         .orElseThrow());
         var differences = new TreeMap<NodeId, Difference>();
         held.forEach((node, partition) -> {
-            var own = liveData(ring, partition);
-            var differing = Stream.concat(reconciled.stream(), own.stream())
-                    .filter(cell -> own.contains(cell) != reconciled.contains(cell))
+            var replicaCells = liveData(ring, partition);
+            var differing = Stream.concat(reconciled.stream(), replicaCells.stream())
+                    .filter(cell -> replicaCells.contains(cell) != reconciled.contains(cell))
                     .toList();
             if (differing.isEmpty()) {
                 return;
             }
             var cell = differing.get(0);
-            boolean isDeleted = own.contains(cell);
+            boolean isDeleted = replicaCells.contains(cell);
             var senders = held.entrySet().stream()
                     .filter(other -> liveData(ring, reconcile(partition, other.getValue(), metadata))
                                     .contains(cell)
                             != isDeleted)
                     .map(Map.Entry::getKey)
                     .toList();
-            long rows = differing.stream().map(each -> each.get(0)).distinct().count();
+            long rows = differing.stream()
+                    .map(differingCell -> differingCell.get(0))
+                    .distinct()
+                    .count();
             differences.put(node, new Difference(key, rows, (Bytes) cell.get(0), isDeleted, senders));
         });
         return differences;

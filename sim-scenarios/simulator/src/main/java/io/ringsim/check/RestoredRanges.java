@@ -52,8 +52,8 @@ public final class RestoredRanges implements RingObserver {
             step.missing().forEach(data -> incomplete.add(data.keyspace()));
             ring.peek(ring.node(progress.node()))
                     .map(Node.State::knowledge)
-                    .filter(known -> known.view().ring().isMember(dead))
-                    .ifPresent(known -> lastSeen.put(dead, known));
+                    .filter(knowledge -> knowledge.view().ring().isMember(dead))
+                    .ifPresent(knowledge -> lastSeen.put(dead, knowledge));
         } else if (progress.event() instanceof Operation.Ended ended
                 && ended.outcome() instanceof Operation.Completed
                 && lastSeen.containsKey(dead)) {

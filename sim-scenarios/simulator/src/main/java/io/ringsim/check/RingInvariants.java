@@ -334,11 +334,7 @@ public final class RingInvariants {
         }
         for (var member : view.get().ring().nodes()) {
             var node = ring.node(member);
-            if (node.isRunning()
-                    && !node.isPaused()
-                    && node.mode() == Mode.STARTING
-                    && !node.startsAgain()
-                    && !ring.hasLostDisk(member)) {
+            if (isStuckStarting(node) && !ring.hasLostDisk(member)) {
                 violations.add(Violation.of(
                         ViolationKind.STUCK_STARTING,
                         node + " is a member, but has been stuck in STARTING since its restart",
@@ -346,58 +342,73 @@ public final class RingInvariants {
             }
         }
         for (var node : ring.nodes()) {
-            var last = ring.operations().stream()
-                    .filter(operation -> operation.node().equals(node.id())
-                            && operation.isBegun()
-                            && (leaves(operation) || operation.leadsTo(Status.NORMAL)))
-                    .reduce((earlier, later) -> later)
-                    .filter(TrackedOperation::isDone);
+            var last = lastMembershipChange(ring, node).filter(TrackedOperation::isDone);
             if (last.isEmpty()) {
                 continue;
             }
-            boolean member = view.get().ring().isMember(node.id());
-            // Only the disk shows how far an interrupted operation came.
-            boolean isUnknown = last.get().wasInterrupted() && node.hasLostDisk();
-            boolean leaves = leaves(last.get());
-            boolean joined = last.get().isCompleted()
-                    || (last.get().wasInterrupted() && node.disk().stage() == NodeRecord.Stage.COMPLETED);
-            if (!leaves && !isUnknown && member != joined && !wasMember(ring, node)) {
-                violations.add(Violation.of(
-                                ViolationKind.WRONG_MEMBERSHIP,
-                                node
-                                        + (member
-                                                ? " is a member although its "
-                                                        + last.get().name() + " failed"
-                                                : " joined but is not a member"),
-                                node.id())
-                        .withCause("join"));
-            }
-            if (leaves
-                    && !member
-                    && node.isRunning()
-                    && node.mode() == Mode.NORMAL
-                    && ring.deployment().obeysEviction()) {
-                violations.add(Violation.of(
-                                ViolationKind.WRONG_MEMBERSHIP,
-                                node + " was removed, but is NORMAL and serves clients",
-                                node.id())
-                        .withCause("removal"));
-            }
-            boolean left =
-                    hasCompletedMeanwhile(ring, last.get()) || node.disk().stage() == NodeRecord.Stage.DECOMMISSIONED;
-            boolean isOpen = isUnknown || (!left && last.get().leadsTo(Status.REMOVED) && wasInterrupted(ring, node));
-            if (leaves && !isOpen && member == left) {
-                violations.add(Violation.of(
-                                ViolationKind.WRONG_MEMBERSHIP,
-                                node
-                                        + (member
-                                                ? " is a member although it left"
-                                                : " is not a member although it failed to leave"),
-                                node.id())
-                        .withCause("departure"));
+            boolean isMember = view.get().ring().isMember(node.id());
+            if (leaves(last.get())) {
+                wrongRemoval(ring, node, isMember).ifPresent(violations::add);
+                wrongDeparture(ring, node, last.get(), isMember).ifPresent(violations::add);
+            } else {
+                wrongJoin(ring, node, last.get(), isMember).ifPresent(violations::add);
             }
         }
         return CheckResult.of(ring.nodes().size(), violations);
+    }
+
+    private static boolean isStuckStarting(NodeInspector node) {
+        return node.isRunning() && !node.isPaused() && node.mode() == Mode.STARTING && !node.startsAgain();
+    }
+
+    private static Optional<TrackedOperation> lastMembershipChange(RingInspector ring, NodeInspector node) {
+        return ring.operations().stream()
+                .filter(operation -> operation.node().equals(node.id())
+                        && operation.isBegun()
+                        && (leaves(operation) || operation.leadsTo(Status.NORMAL)))
+                .reduce((earlier, later) -> later);
+    }
+
+    private static Optional<Violation> wrongJoin(
+            RingInspector ring, NodeInspector node, TrackedOperation join, boolean isMember) {
+        boolean isUnknown = isProgressUnknown(node, join);
+        boolean hasJoined =
+                join.isCompleted() || (join.wasInterrupted() && node.disk().stage() == NodeRecord.Stage.COMPLETED);
+        if (isUnknown || isMember == hasJoined || wasMember(ring, node)) {
+            return Optional.empty();
+        }
+        var problem = isMember ? " is a member although its " + join.name() + " failed" : " joined but is not a member";
+        return Optional.of(wrongMembership(node, problem, "join"));
+    }
+
+    private static Optional<Violation> wrongRemoval(RingInspector ring, NodeInspector node, boolean isMember) {
+        boolean servesAfterRemoval = !isMember && node.isRunning() && node.mode() == Mode.NORMAL;
+        return servesAfterRemoval && ring.deployment().obeysEviction()
+                ? Optional.of(wrongMembership(node, " was removed, but is NORMAL and serves clients", "removal"))
+                : Optional.empty();
+    }
+
+    private static Optional<Violation> wrongDeparture(
+            RingInspector ring, NodeInspector node, TrackedOperation departure, boolean isMember) {
+        boolean hasLeft =
+                hasCompletedMeanwhile(ring, departure) || node.disk().stage() == NodeRecord.Stage.DECOMMISSIONED;
+        boolean isOpen = isProgressUnknown(node, departure)
+                || (!hasLeft && departure.leadsTo(Status.REMOVED) && wasInterrupted(ring, node));
+        if (isOpen || isMember != hasLeft) {
+            return Optional.empty();
+        }
+        var problem = isMember ? " is a member although it left" : " is not a member although it failed to leave";
+        return Optional.of(wrongMembership(node, problem, "departure"));
+    }
+
+    /** Only the disk shows how far an interrupted operation came. */
+    private static boolean isProgressUnknown(NodeInspector node, TrackedOperation operation) {
+        return operation.wasInterrupted() && node.hasLostDisk();
+    }
+
+    private static Violation wrongMembership(NodeInspector node, String problem, String cause) {
+        return Violation.of(ViolationKind.WRONG_MEMBERSHIP, node + problem, node.id())
+                .withCause(cause);
     }
 
     /**
@@ -417,11 +428,11 @@ public final class RingInvariants {
             return true;
         }
         return ring.operations().stream()
-                .filter(each -> each.node().equals(operation.node())
-                        ? leaves(each)
-                        : each.dead().equals(Optional.of(operation.node())))
-                .anyMatch(
-                        each -> each.isCompleted() && each.ended().orElseThrow().compareTo(operation.started()) >= 0);
+                .filter(departure -> departure.node().equals(operation.node())
+                        ? leaves(departure)
+                        : departure.dead().equals(Optional.of(operation.node())))
+                .anyMatch(departure -> departure.isCompleted()
+                        && departure.ended().orElseThrow().compareTo(operation.started()) >= 0);
     }
 
     /**
@@ -430,8 +441,9 @@ public final class RingInvariants {
      */
     private static boolean wasInterrupted(RingInspector ring, NodeInspector node) {
         return ring.operations().stream()
-                .anyMatch(
-                        each -> each.node().equals(node.id()) && each.leadsTo(Status.REMOVED) && each.wasInterrupted());
+                .anyMatch(operation -> operation.node().equals(node.id())
+                        && operation.leadsTo(Status.REMOVED)
+                        && operation.wasInterrupted());
     }
 
     private static boolean leaves(TrackedOperation operation) {

@@ -114,7 +114,8 @@ public final class SendingRates implements NetworkObserver {
             sent.merge(session.peer(), Sent.of(session, session.bytesReceived()), Sent::and);
         }
         var violations = new ArrayList<Violation>();
-        sent.forEach((node, all) -> excess(node, all, limits.apply(node, all)).ifPresent(violations::add));
+        sent.forEach(
+                (node, total) -> excess(node, total, limits.apply(node, total)).ifPresent(violations::add));
         return violations;
     }
 

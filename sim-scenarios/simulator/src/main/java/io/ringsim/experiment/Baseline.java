@@ -59,7 +59,7 @@ public final class Baseline {
                 .forEach(old -> comparison.missing().add(old.name()));
         for (var result : results) {
             var old = find(result);
-            old.ifPresent(found -> comparison.missing().remove(found.name()));
+            old.ifPresent(previous -> comparison.missing().remove(previous.name()));
             if (old.isEmpty() || old.get().finished() == 0) {
                 comparison.added().add(result.name());
             } else {

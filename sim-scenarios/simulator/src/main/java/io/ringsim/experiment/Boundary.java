@@ -35,8 +35,7 @@ public final class Boundary {
         }
         long passed = trials.stream().filter(trial -> trial.failure.isEmpty()).count();
         if (passed == 0) {
-            return quantity + ": no value passes" + reason(trials.get(0))
-                    + (trials.size() > 1 ? reason(trials.get(trials.size() - 1)) : "");
+            return quantity + ": no value passes" + reasonsAtEnds(trials);
         }
         return quantity + " " + passing + (passed == 1 ? " passes" : " pass")
                 + (reasons.isEmpty() ? "; no value fails" : reasons);
@@ -50,6 +49,10 @@ public final class Boundary {
         return "; " + trial.value + " fails (" + trial.failure.orElseThrow() + ")";
     }
 
+    private static String reasonsAtEnds(List<Trial> trials) {
+        return reason(trials.get(0)) + (trials.size() > 1 ? reason(trials.get(trials.size() - 1)) : "");
+    }
+
     /** Returns a sentence for each combination of the other keys of an experiment, if it varies a quantity and has a bound or a failure. */
     static List<String> of(ResultTable table) {
         var rows = table.rows;
@@ -60,8 +63,8 @@ public final class Boundary {
                                 .map(row -> row.variant().getOrDefault(key, ""))
                                 .distinct()
                                 .toList()))
-                .filter(one -> one.numbers().size() > 1)
-                .max(Comparator.comparingInt(one -> one.numbers().size()))
+                .filter(candidate -> candidate.numbers().size() > 1)
+                .max(Comparator.comparingInt(candidate -> candidate.numbers().size()))
                 .orElse(null);
         boolean isQuestion = rows.stream()
                 .anyMatch(row -> !row.bounds().isEmpty() || !row.failures().isEmpty());
@@ -78,7 +81,7 @@ public final class Boundary {
             others.forEach((key, other) -> prefix.append(table.heading(key) + " " + other + ": "));
             var failure = row.failures().stream()
                     .findFirst()
-                    .map(one -> one.missedBound().orElse(one.summary()));
+                    .map(first -> first.missedBound().orElse(first.summary()));
             searches.computeIfAbsent(prefix + table.heading(axis.name()), any -> new TreeMap<>())
                     .put(axis.numbers().get(axis.values().indexOf(value)), new Trial(value, failure));
         }

@@ -33,11 +33,12 @@ public record ChangedSetting(String key, Optional<String> first, Optional<String
         if (settings.isEmpty()) {
             return "No setting differs";
         }
-        String more = settings.size() > SHOWN ? ", and " + (settings.size() - SHOWN) + " more in the JSON" : "";
+        String omitted = settings.size() > SHOWN ? ", and " + (settings.size() - SHOWN) + " more in the JSON" : "";
         return settings.stream()
                 .limit(SHOWN)
-                .map(one -> one.key + " from " + one.first.orElse("none") + " to " + one.second.orElse("none"))
-                .collect(Collectors.joining(", ", "Settings that differ: ", more));
+                .map(setting ->
+                        setting.key + " from " + setting.first.orElse("none") + " to " + setting.second.orElse("none"))
+                .collect(Collectors.joining(", ", "Settings that differ: ", omitted));
     }
 
     /** Returns the value of each dotted key of a scenario. Reads plain YAML, so the scenario's plug-ins are not needed. */

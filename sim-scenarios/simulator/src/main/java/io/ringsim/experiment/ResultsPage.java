@@ -254,6 +254,9 @@ public final class ResultsPage {
     }
 
     private static String style(boolean passed, List<Warning> warnings) {
-        return !passed ? "bad" : warnings.isEmpty() ? "good" : "warned";
+        if (!passed) {
+            return "bad";
+        }
+        return warnings.isEmpty() ? "good" : "warned";
     }
 }

@@ -216,14 +216,15 @@ public record ScenarioResult(
     /** The metric of a kind of operation is a mean, which would hide that one of several operations is slower. */
     private static Map<Metric, Double> singleOperations(RunResult run) {
         var durations = new LinkedHashMap<Metric, Double>();
-        for (var one : run.operations()) {
-            if (one.outcome() == Expectation.Outcome.COMPLETED) {
+        for (var operation : run.operations()) {
+            if (operation.outcome() == Expectation.Outcome.COMPLETED) {
                 var metric = new Metric(
-                        one.operation() + ".duration",
+                        operation.operation() + ".duration",
                         Metric.Unit.SECONDS,
                         Metric.Direction.LOWER_IS_BETTER,
-                        "the duration of " + one.operation() + " " + one.node());
-                durations.merge(metric, one.ended().minus(one.started()).toNanos() / 1e9, Math::max);
+                        "the duration of " + operation.operation() + " " + operation.node());
+                durations.merge(
+                        metric, operation.ended().minus(operation.started()).toNanos() / 1e9, Math::max);
             }
         }
         return durations;
@@ -240,11 +241,11 @@ public record ScenarioResult(
                 : Status.valueOf(run.outcome().name());
         var explain = Offender.hasExplanation(run) ? folder.map(StoredRun::explain) : Optional.<String>empty();
         boolean isOfExpectation = run.failure()
-                        .filter(found -> found.kind() == ViolationKind.EXPECTATION_NOT_MET)
+                        .filter(violation -> violation.kind() == ViolationKind.EXPECTATION_NOT_MET)
                         .isPresent()
                 && run.dataLoss().isEmpty();
         var missed = run.expectations().stream()
-                .filter(one -> isOfExpectation && one.failsRun())
+                .filter(expectation -> isOfExpectation && expectation.failsRun())
                 .findFirst()
                 .flatMap(run::boundOf)
                 .map(bound -> bound.title() + ": " + run.failure().orElseThrow().message());
@@ -272,8 +273,8 @@ public record ScenarioResult(
         var counts = new LinkedHashMap<String, Long>();
         for (var result : results) {
             counts.merge("passed", result.finished() - result.failedSeeds().size(), Long::sum);
-            result.failures.forEach(one ->
-                    counts.merge(RunJson.word(one.outcome()), (long) one.seeds().size(), Long::sum));
+            result.failures.forEach(failure -> counts.merge(
+                    RunJson.word(failure.outcome()), (long) failure.seeds().size(), Long::sum));
         }
         counts.put("not run", results.stream().mapToLong(ScenarioResult::notRun).sum());
         return counts(counts);

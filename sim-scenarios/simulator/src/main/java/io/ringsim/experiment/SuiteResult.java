@@ -59,7 +59,7 @@ public record SuiteResult(
         record Scenario(Optional<List<Long>> storedSeeds) {}
         record Outline(List<Scenario> scenarios) {}
         var source = Source.read(file);
-        if (Json.read(source, Outline.class).scenarios.stream().anyMatch(one -> one.storedSeeds.isEmpty())) {
+        if (Json.read(source, Outline.class).scenarios.stream().anyMatch(scenario -> scenario.storedSeeds.isEmpty())) {
             String problem = "an earlier version of RingSim wrote this file, without the values of each seed";
             throw BadInputException.in(file.toString(), problem, "run the baseline again");
         }
@@ -137,7 +137,7 @@ public record SuiteResult(
             notes.add(FILE + " has " + Amounts.count(warnings.size() - shown.size(), "more warning"));
         }
         if (scenarios.size() > 1) {
-            note(notes, "Not run or not finished:", names(one -> one.notRun() > 0));
+            note(notes, "Not run or not finished:", names(scenario -> scenario.notRun() > 0));
         }
         baseline.ifPresent(changes -> {
             changes.notes().forEach((title, names) -> {
@@ -151,7 +151,7 @@ public record SuiteResult(
                     notes,
                     "Warning: the baseline has other seeds, so fewer changes can be detected:",
                     changes.otherSeeds());
-            var large = names(one -> one.storedSeeds().size() < one.finished());
+            var large = names(scenario -> scenario.storedSeeds().size() < scenario.finished());
             note(notes, "Metrics are compared only for the first seeds of", large);
             note(notes, "Not in the baseline (new):", changes.added());
             note(notes, "Only in the baseline (missing):", changes.missing());
@@ -167,9 +167,9 @@ public record SuiteResult(
 
     private static void note(List<String> notes, String title, List<String> names) {
         if (!names.isEmpty()) {
-            int more = names.size() - NAMES_SHOWN;
+            int omitted = names.size() - NAMES_SHOWN;
             notes.add(title + " " + names.stream().limit(NAMES_SHOWN).collect(Collectors.joining(", "))
-                    + (more > 0 ? " and " + more + " more" : ""));
+                    + (omitted > 0 ? " and " + omitted + " more" : ""));
         }
     }
 
@@ -177,7 +177,7 @@ public record SuiteResult(
     public String totals() {
         long runs = scenarios.stream().mapToLong(ScenarioResult::finished).sum();
         var counts = new LinkedHashMap<String, Long>();
-        worstFirst().forEach(one -> counts.merge(RunJson.word(status(one)), 1L, Long::sum));
+        worstFirst().forEach(scenario -> counts.merge(RunJson.word(status(scenario)), 1L, Long::sum));
         return (interrupted ? "Interrupted. " : "") + Amounts.count(scenarios.size(), "scenario") + ": "
                 + ScenarioResult.counts(counts) + " (" + Amounts.count(runs, "run") + ")";
     }
@@ -193,28 +193,28 @@ public record SuiteResult(
 
     /** Returns whether a check has failed in any run. */
     public boolean hasFailure() {
-        var failures = scenarios.stream().flatMap(one -> one.failures().stream());
+        var failures = scenarios.stream().flatMap(scenario -> scenario.failures().stream());
         return failures.anyMatch(failure -> failure.outcome() == Status.FAILED);
     }
 
     /** Returns whether all runs have ended and passed, and no scenario has regressed. */
     public boolean passed() {
-        return !interrupted && scenarios.stream().allMatch(one -> status(one) == Status.PASSED);
+        return !interrupted && scenarios.stream().allMatch(scenario -> status(scenario) == Status.PASSED);
     }
 
     /** Returns whether each file has a variant that has passed with all its seeds. */
     public boolean hasPassInEachFile() {
         var passing = scenarios.stream()
-                .filter(one -> one.outcome() == Status.PASSED)
+                .filter(scenario -> scenario.outcome() == Status.PASSED)
                 .map(ScenarioResult::file)
                 .toList();
-        return scenarios.stream().allMatch(one -> passing.contains(one.file()));
+        return scenarios.stream().allMatch(scenario -> passing.contains(scenario.file()));
     }
 
     /** Returns the dotted paths of the varied keys. */
     public List<String> keys() {
         return scenarios.stream()
-                .flatMap(one -> one.variant().keySet().stream())
+                .flatMap(scenario -> scenario.variant().keySet().stream())
                 .distinct()
                 .toList();
     }

@@ -31,7 +31,7 @@ public final class Tolerances {
      *
      * @throws BadInputException if a value is malformed, or names none of the known metrics
      */
-    public Tolerances(List<String> options, List<Metric> known) {
+    public Tolerances(List<String> options, List<Metric> knownMetrics) {
         for (String option : options) {
             var parts = OPTION.matcher(option);
             if (!parts.matches()) {
@@ -45,7 +45,7 @@ public final class Tolerances {
                 general = percent;
             } else {
                 var metrics = new MetricSelection(List.of(parts.group(1)));
-                metrics.requireAmong(known, "--tolerance");
+                metrics.requireAmong(knownMetrics, "--tolerance");
                 rules.add(0, new Rule(metrics, percent));
             }
         }

@@ -86,17 +86,18 @@ public final class VariantResult {
     public static List<Warning> warningsOf(List<VariantResult> variants) {
         var warnings = new ArrayList<Warning>();
         var byScenario = variants.stream()
-                .collect(Collectors.groupingBy(one -> one.folder.name(), LinkedHashMap::new, Collectors.toList()));
-        byScenario.forEach((name, own) -> {
-            for (String key : own.get(0).folder.variant().values().keySet()) {
-                if (hasNoEffect(key, own)) {
+                .collect(
+                        Collectors.groupingBy(result -> result.folder.name(), LinkedHashMap::new, Collectors.toList()));
+        byScenario.forEach((name, scenarioVariants) -> {
+            for (String key : scenarioVariants.get(0).folder.variant().values().keySet()) {
+                if (hasNoEffect(key, scenarioVariants)) {
                     var message = name + ": varying " + key
                             + " changed nothing: all its values give the same trace, outcome and metrics";
                     warnings.add(
                             Warning.of(WarningKind.IDLE_VARIATION, message, "").withSubject(key));
                 }
             }
-            warnings.addAll(labeledWarnings(name, own));
+            warnings.addAll(labeledWarnings(name, scenarioVariants));
         });
         warnings.sort(Warning.BY_RANK);
         return warnings;

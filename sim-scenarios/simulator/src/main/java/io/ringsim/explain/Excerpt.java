@@ -136,10 +136,12 @@ final class Excerpt {
 
     /** Pairs a request with its response: the next one of the same type and coordinator. */
     private Span span(int index) {
-        var known = events.get(index);
-        var type = known.request.map(KeyRequests.Request::type).orElseThrow();
+        var requestEvent = events.get(index);
+        var type = requestEvent.request.map(KeyRequests.Request::type).orElseThrow();
         var responses = where(
-                index, last, event -> event.kind == Kind.ANSWERED && event.node.equals(known.node) && event.is(type));
+                index,
+                last,
+                event -> event.kind == Kind.ANSWERED && event.node.equals(requestEvent.node) && event.is(type));
         return new Span(index, responses.findFirst().orElse(index));
     }
 
@@ -177,7 +179,7 @@ final class Excerpt {
     /** Returns whether a replica loses or misses the data that has the timestamp, or any data if that is unknown. */
     private static boolean isLoss(DraftEvent event, Optional<Long> timestamp) {
         int order = timestamp
-                .flatMap(own -> event.timestamp.map(other -> other.compareTo(own)))
+                .flatMap(wanted -> event.timestamp.map(other -> other.compareTo(wanted)))
                 .orElse(0);
         return switch (event.kind) {
             case LOST, CLEANED -> order == 0 || (order > 0 && event.holds.isPresent());

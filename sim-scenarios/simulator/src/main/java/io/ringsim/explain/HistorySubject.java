@@ -75,20 +75,20 @@ record HistorySubject(TableId table, Optional<Key> key, TokenRange range) {
     /** Returns the location of the data in a ring. */
     DataLocation in(TokenRing ring, ReplicationStrategy replication) {
         var replicas = replication.replicas(ring, token());
-        return key.map(found -> DataLocation.of(table, found, ring, replicas))
+        return key.map(partitionKey -> DataLocation.of(table, partitionKey, ring, replicas))
                 .orElseGet(() -> DataLocation.of(table, range, replicas));
     }
 
     private static List<TableId> tables(RingInspector ring, String text) {
         var design = ring.design();
         var declared = design.keyspaces().stream().flatMap(keyspace -> design.tablesOf(keyspace.name()).stream());
-        var all = Stream.concat(declared, ring.workloadTables().stream())
+        var allTables = Stream.concat(declared, ring.workloadTables().stream())
                 .distinct()
                 .toList();
-        var named = all.stream()
+        var named = allTables.stream()
                 .filter(table -> text.isEmpty() || text.equals(table.toString()) || text.equals(table.table()))
                 .toList();
-        if (all.isEmpty()) {
+        if (allTables.isEmpty()) {
             throw BadInputException.in(
                     "RUN", "this run has no tables, so there is nothing to explain", "use a scenario with tables");
         }
@@ -96,7 +96,8 @@ record HistorySubject(TableId table, Optional<Key> key, TokenRange range) {
             throw BadInputException.in(
                     "--table",
                     "this run has no table " + text,
-                    Suggestion.remedy(text, all.stream().map(TableId::toString).toList()));
+                    Suggestion.remedy(
+                            text, allTables.stream().map(TableId::toString).toList()));
         }
         return named;
     }
@@ -133,7 +134,8 @@ record HistorySubject(TableId table, Optional<Key> key, TokenRange range) {
             throw BadInputException.in(
                     "--key",
                     "'" + text + "' is neither a token nor a range, and the tables of this run model only sizes",
-                    "use for example --key " + ShellWord.quoted(example(ring, tables)));
+                    "use for example --key " + ShellWord.quoted(example(ring, tables)),
+                    notAToken);
         }
         return new HistorySubject(only(tables), Optional.empty(), range);
     }

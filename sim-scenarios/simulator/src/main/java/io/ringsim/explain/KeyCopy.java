@@ -50,7 +50,7 @@ final class KeyCopy {
     private final Key key;
     private final HistoryDraft draft;
     private final RangeStreams streams;
-    private final KeyCopies all;
+    private final KeyCopies copies;
     private final IdentityHashMap<Partition, Purpose> purposes = new IdentityHashMap<>();
     private final IdentityHashMap<Partition, DraftEvent> unlogged = new IdentityHashMap<>();
     private final List<Unsynced> unsynced = new ArrayList<>();
@@ -62,13 +62,13 @@ final class KeyCopy {
     /** The last event, if it is a compaction that purges nothing. */
     private @Nullable Rewrites rewrites;
 
-    KeyCopy(NodeId node, TableId table, Key key, HistoryDraft draft, RangeStreams streams, KeyCopies all) {
+    KeyCopy(NodeId node, TableId table, Key key, HistoryDraft draft, RangeStreams streams, KeyCopies copies) {
         this.node = node;
         this.table = table;
         this.key = key;
         this.draft = draft;
         this.streams = streams;
-        this.all = all;
+        this.copies = copies;
         this.holds = StoredValues.of(Partition.empty(key));
     }
 
@@ -139,12 +139,12 @@ final class KeyCopy {
 
         void start() {
             var before = holds;
-            var gone = refresh();
+            var vanished = refresh();
             if (crashed.isEmpty() && !holds.isEmpty()) {
                 add(Kind.LOADED, holds, "initial data in " + names(added));
             }
             if (crashed.isPresent() && hasEvents) {
-                restart(crashed.get(), gone, !holds.without(before).isEmpty());
+                restart(crashed.get(), vanished, !holds.without(before).isEmpty());
             }
             crashed = Optional.empty();
             unsynced.clear();
@@ -154,11 +154,11 @@ final class KeyCopy {
          * Explains what is gone after a restart. The replay or a compaction can purge an expired tombstone before the
          * table is observed, so the crash is blamed for such a tombstone only if older data has reappeared.
          */
-        private void restart(Duration crash, StoredValues gone, boolean hasReappeared) {
+        private void restart(Duration crash, StoredValues vanished, boolean hasReappeared) {
             var updates = merge(unsynced.stream().map(Unsynced::update).toList());
-            var durable = gone.without(
+            var durable = vanished.without(
                     StoredValues.of(Partition.of(hasReappeared ? updates : updates.purge(store.readPurge()))));
-            var notSynced = gone.without(durable);
+            var notSynced = vanished.without(durable);
             if (!notSynced.isEmpty()) {
                 add(Kind.LOST, notSynced, "in the crash: the commit log was not synced").at = crash;
             }
@@ -217,11 +217,11 @@ final class KeyCopy {
         @Override
         public void flushed(List<SSTableReader> written) {
             if (isCurrent()) {
-                var gone = refresh();
+                var vanished = refresh();
                 if (!added.isEmpty()) {
                     add(Kind.FLUSHED, values(added.values()), "to " + names(added));
                 }
-                lose(gone, "in a flush");
+                lose(vanished, "in a flush");
             }
         }
 
@@ -243,18 +243,18 @@ final class KeyCopy {
             if (!isCurrent()) {
                 return;
             }
-            var gone = refresh();
+            var vanished = refresh();
             if (isCleanup && !removed.isEmpty() && added.isEmpty()) {
                 add(Kind.CLEANED, values(removed.values()), "removed from " + names(removed) + " by cleanup");
             } else if (!removed.isEmpty()) {
-                var purged = gone.tombstones();
+                var purged = vanished.tombstones();
                 String detail = names(removed) + (added.isEmpty() ? "" : " to " + names(added));
                 if (purged.isEmpty()) {
                     addRewrite(values(added.values()), detail);
                 } else {
                     add(Kind.COMPACTED, purged, "tombstone purged; " + detail).mark(Mark.TOMBSTONE_PURGED);
                 }
-                lose(gone.without(purged), "in a compaction");
+                lose(vanished.without(purged), "in a compaction");
             }
         }
 
@@ -275,9 +275,9 @@ final class KeyCopy {
             }
         }
 
-        private void lose(StoredValues gone, String detail) {
-            if (!gone.isEmpty()) {
-                add(Kind.LOST, gone, corrupt.isEmpty() ? detail : "SSTable " + corrupt.last() + " is corrupt");
+        private void lose(StoredValues vanished, String detail) {
+            if (!vanished.isEmpty()) {
+                add(Kind.LOST, vanished, corrupt.isEmpty() ? detail : "SSTable " + corrupt.last() + " is corrupt");
             }
         }
 
@@ -304,23 +304,25 @@ final class KeyCopy {
         @Override
         public void read(RangeQuery query, RangePage result) {
             if (isCurrent()) {
-                all.inPage(query, result).ifPresent(found -> addRead(found, true));
+                copies.inPage(query, result).ifPresent(partition -> addRead(partition, true));
             }
         }
 
         private void addRead(Partition result, boolean isRange) {
-            var found = StoredValues.of(result);
+            var returned = StoredValues.of(result);
             var readable = StoredValues.of(Partition.of(merge(versions()).purge(store.readPurge())));
             var details = new ArrayList<String>();
-            boolean omitsTombstone =
-                    !holds.visibleTombstones().without(readable).without(found).isEmpty();
+            boolean omitsTombstone = !holds.visibleTombstones()
+                    .without(readable)
+                    .without(returned)
+                    .isEmpty();
             if (omitsTombstone) {
                 details.add("omits a tombstone that is older than gc_grace");
             }
             if (isRange) {
                 details.add("range read");
             }
-            var line = add(Kind.READ, found, String.join("; ", details));
+            var line = add(Kind.READ, returned, String.join("; ", details));
             if (omitsTombstone) {
                 line.mark(Mark.TOMBSTONE_OMITTED);
             }
@@ -338,16 +340,16 @@ final class KeyCopy {
         private StoredValues refresh() {
             var live = new TreeMap<SSTableId, Optional<Partition>>();
             for (var sstable : store.liveSSTables()) {
-                var known = sstables.get(sstable.id());
+                var cached = sstables.get(sstable.id());
                 if (sstable.isLive(key)) {
-                    live.put(sstable.id(), known == null ? disk.inspect(() -> find(sstable)) : known);
+                    live.put(sstable.id(), cached == null ? disk.inspect(() -> find(sstable)) : cached);
                 }
             }
             added = onlyIn(live, sstables);
             removed = onlyIn(sstables, live);
             sstables = live;
             var versions = versions();
-            versions.forEach(all::rememberRows);
+            versions.forEach(copies::rememberRows);
             var before = holds;
             holds = values(versions);
             return before.without(holds);
@@ -393,7 +395,7 @@ final class KeyCopy {
             SortedMap<SSTableId, Optional<Partition>> some, SortedMap<SSTableId, Optional<Partition>> others) {
         var only = new TreeMap<SSTableId, Partition>();
         some.forEach((id, version) ->
-                version.filter(any -> !others.containsKey(id)).ifPresent(found -> only.put(id, found)));
+                version.filter(any -> !others.containsKey(id)).ifPresent(partition -> only.put(id, partition)));
         return only;
     }
 

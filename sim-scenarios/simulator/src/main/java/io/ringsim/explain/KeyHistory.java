@@ -91,7 +91,11 @@ public record KeyHistory(
 
         /** Returns the sign that marks the event in a table. */
         public String sign() {
-            return this == DECISIVE ? ">" : this == NAMED ? "*" : "";
+            return switch (this) {
+                case DECISIVE -> ">";
+                case NAMED -> "*";
+                default -> "";
+            };
         }
 
         @Override

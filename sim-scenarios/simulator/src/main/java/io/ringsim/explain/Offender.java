@@ -47,6 +47,6 @@ public record Offender(String check, @JsonUnwrapped DataLocation location) {
     }
 
     private static Stream<DataLocation> locations(RunResult.InvariantRun check) {
-        return check.findings().stream().flatMap(found -> found.location().stream());
+        return check.findings().stream().flatMap(violation -> violation.location().stream());
     }
 }

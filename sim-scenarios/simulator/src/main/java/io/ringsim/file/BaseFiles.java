@@ -36,19 +36,19 @@ final class BaseFiles {
     }
 
     private Yaml resolve(Yaml document, Path folder) {
-        if (!(document instanceof Yaml.Mapping own) || !own.entries().containsKey(KEY)) {
+        if (!(document instanceof Yaml.Mapping mapping) || !mapping.entries().containsKey(KEY)) {
             return document;
         }
-        var keys = new Keys(own, "", problems);
+        var keys = new Keys(mapping, "", problems);
         var file = keys.read(KEY, path -> folder.toAbsolutePath().resolve(path).normalize());
         problems.throwIfAny();
         var base = read(file.orElseThrow(), keys);
-        return merge(inherited(base, own), without(own, KEY));
+        return merge(inherited(base, mapping), without(mapping, KEY));
     }
 
     /** Returns the base without its identity, and without the sweeps over what the file sets to one value. */
-    private static Yaml inherited(Yaml.Mapping base, Yaml.Mapping own) {
-        boolean hasSeeds = isSet(own, "seed") || isSet(own, "seeds");
+    private static Yaml inherited(Yaml.Mapping base, Yaml.Mapping child) {
+        boolean hasSeeds = isSet(child, "seed") || isSet(child, "seeds");
         var entries = new LinkedHashMap<>(without(base, "name", "description").entries());
         if (hasSeeds) {
             List.of("seed", "seeds").forEach(entries::remove);
@@ -61,7 +61,7 @@ final class BaseFiles {
                                 without(
                                         paths,
                                         paths.entries().keySet().stream()
-                                                .filter(path -> isSet(own, path))
+                                                .filter(path -> isSet(child, path))
                                                 .toArray(String[]::new)))
                         : vary);
         return new Yaml.Mapping(base.place(), entries);
@@ -95,7 +95,8 @@ final class BaseFiles {
             throw BadInputException.at(
                     child.placeOfValue(KEY),
                     "base " + shown + ": " + problem.what(),
-                    "give the path of a YAML file, relative to this file");
+                    "give the path of a YAML file, relative to this file",
+                    unreadable);
         }
         if (!isScenario(source)) {
             throw BadInputException.at(
@@ -136,9 +137,9 @@ final class BaseFiles {
     }
 
     /** Merges mappings at any depth. Null removes an inherited key, and any other value replaces the base's. */
-    static Yaml merge(Yaml base, Yaml own) {
-        if (!(base instanceof Yaml.Mapping inherited) || !(own instanceof Yaml.Mapping changes)) {
-            return own;
+    static Yaml merge(Yaml base, Yaml child) {
+        if (!(base instanceof Yaml.Mapping inherited) || !(child instanceof Yaml.Mapping changes)) {
+            return child;
         }
         var entries = new LinkedHashMap<>(inherited.entries());
         changes.entries()
@@ -148,7 +149,7 @@ final class BaseFiles {
                         (old, change) -> change.value() instanceof Yaml.Scalar scalar && scalar.isNull()
                                 ? null
                                 : new Yaml.Entry(change.key(), merge(old.value(), change.value()))));
-        return new Yaml.Mapping(own.place(), entries);
+        return new Yaml.Mapping(child.place(), entries);
     }
 
     static Yaml.Mapping without(Yaml.Mapping mapping, String... keys) {

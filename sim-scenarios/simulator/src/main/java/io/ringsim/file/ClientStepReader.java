@@ -104,12 +104,12 @@ final class ClientStepReader {
 
     private static Optional<TableId> table(Keys step, List<TableId> tables) {
         var name = step.text("table");
-        var found = tables.stream()
+        var matching = tables.stream()
                 .filter(table -> name.map(table.toString()::equals).orElse(true))
                 .findFirst();
         if (tables.isEmpty()) {
             step.error("do", "a request needs a table of rows", "add a table such as users: { rows: 100, row: 1KiB }");
-        } else if (found.isEmpty()) {
+        } else if (matching.isEmpty()) {
             step.error(
                     "table",
                     name.orElseThrow() + " is not a table of rows",
@@ -117,6 +117,6 @@ final class ClientStepReader {
                             name.orElseThrow(),
                             tables.stream().map(TableId::toString).toList()));
         }
-        return found;
+        return matching;
     }
 }

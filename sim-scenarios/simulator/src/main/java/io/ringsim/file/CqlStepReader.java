@@ -69,8 +69,8 @@ final class CqlStepReader {
         int first = kind.changesRows()
                 ? step.read("first", text -> Units.count(text, 0, ROWS_MAX)).orElse(0)
                 : 0;
-        return table.flatMap(id -> node.flatMap(
-                via -> rows.map(all -> new CqlStep(kind, id, !symbols.isKeyspace(id.keyspace()), via, first, all))));
+        return table.flatMap(id -> node.flatMap(via ->
+                rows.map(rowCount -> new CqlStep(kind, id, !symbols.isKeyspace(id.keyspace()), via, first, rowCount))));
     }
 
     /** A keyspace that the step creates needs a name that CQL accepts. */

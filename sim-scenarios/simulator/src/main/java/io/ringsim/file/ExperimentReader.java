@@ -90,7 +90,7 @@ public final class ExperimentReader {
         try {
             parsed = SeedRange.parse(text);
         } catch (IllegalArgumentException empty) {
-            throw new MalformedTextException("'" + text + "' is an empty range", "put the smaller seed first");
+            throw new MalformedTextException("'" + text + "' is an empty range", "put the smaller seed first", empty);
         }
         var range = parsed.orElseThrow(() ->
                 new MalformedTextException("'" + text + "' is not a range of seeds", "use A..B, for example 1..200"));
@@ -102,22 +102,22 @@ public final class ExperimentReader {
     }
 
     /** Returns a document with its base files, and with the overrides that select the base and the runs. */
-    private Yaml resolved(Yaml document, Problems found) {
+    private Yaml resolved(Yaml document, Problems documentProblems) {
         Yaml rebased = Overrides.apply(
-                document, overrides.stream().filter(SELECTS_BASE).toList(), found);
+                document, overrides.stream().filter(SELECTS_BASE).toList(), documentProblems);
         return Overrides.apply(
-                BaseFiles.resolve(rebased, folder, found),
+                BaseFiles.resolve(rebased, folder, documentProblems),
                 overrides.stream().filter(SELECTS_RUNS).toList(),
-                found);
+                documentProblems);
     }
 
-    private Yaml overridden(Yaml document, Problems found) {
+    private Yaml overridden(Yaml document, Problems documentProblems) {
         return Overrides.apply(
                 document,
                 overrides.stream()
                         .filter(SELECTS_BASE.or(SELECTS_RUNS).negate())
                         .toList(),
-                found);
+                documentProblems);
     }
 
     private Optional<SeedRange> seeds(Keys keys) {
@@ -140,10 +140,10 @@ public final class ExperimentReader {
                         vary.forEach((path, values) -> VariedKey.of(path, vary.placeOf(path), values, problems)
                                 .filter(key -> !isSet(path))
                                 .ifPresent(key -> byPath.put(path, key))));
-        var given = new HashSet<String>();
+        var variedPaths = new HashSet<String>();
         for (String option : options) {
             VariedKey.ofOption(option, problems).ifPresent(key -> {
-                if (isSet(key.path()) || !given.add(key.path())) {
+                if (isSet(key.path()) || !variedPaths.add(key.path())) {
                     problems.error(
                             key.place(), key.path() + " is given twice", "use one --set or one --vary for each key");
                 }
@@ -199,25 +199,30 @@ public final class ExperimentReader {
             settings.add(key.path() + "=" + values.get(i).inline());
             outerFirst.put(key.path(), new Yaml.Entry(key.place(), values.get(i)));
         }
-        var own = new Problems();
+        var variantProblems = new Problems();
         var base = outerFirst.remove(BaseFiles.KEY);
         var name = outerFirst.remove(Variant.KEY);
         Yaml changed = base == null
                 ? document
-                : resolved(Overrides.set(written, BaseFiles.KEY, base.value(), base.key(), own), own);
-        changed = overridden(name == null ? changed : NamedVariants.apply(changed, name.value(), own), own);
+                : resolved(
+                        Overrides.set(written, BaseFiles.KEY, base.value(), base.key(), variantProblems),
+                        variantProblems);
+        changed = overridden(
+                name == null ? changed : NamedVariants.apply(changed, name.value(), variantProblems), variantProblems);
         for (var entry : outerFirst.entrySet()) {
             var nested = overrides.stream()
                     .filter(setting -> setting.startsWith(entry.getKey() + "."))
                     .toList();
             var value = entry.getValue();
             changed = Overrides.apply(
-                    Overrides.set(changed, entry.getKey(), value.value(), value.key(), own), nested, own);
+                    Overrides.set(changed, entry.getKey(), value.value(), value.key(), variantProblems),
+                    nested,
+                    variantProblems);
         }
         try {
-            own.throwIfAny();
-            var scenario = ScenarioReader.read(changed, source, folder, own);
-            note(own.warnings(), texts);
+            variantProblems.throwIfAny();
+            var scenario = ScenarioReader.read(changed, source, folder, variantProblems);
+            note(variantProblems.warnings(), texts);
             return Optional.of(new Variant(scenario, texts, settings));
         } catch (BadInputException invalid) {
             note(invalid.problems(), texts);
@@ -225,8 +230,8 @@ public final class ExperimentReader {
         }
     }
 
-    private void note(List<Problem> found, Map<String, String> values) {
-        found.stream()
+    private void note(List<Problem> variantProblems, Map<String, String> values) {
+        variantProblems.stream()
                 .distinct()
                 .forEach(problem -> occurrences
                         .computeIfAbsent(problem, any -> new ArrayList<>())

@@ -47,7 +47,7 @@ final class HardwareKeys {
         for (var section : SECTIONS) {
             var form = section.getValue().apply(model);
             model = OverrideReader.section(keys, section.getKey())
-                    .flatMap(own -> form.readAll(own, symbols))
+                    .flatMap(sectionKeys -> form.readAll(sectionKeys, symbols))
                     .orElse(model);
         }
         return model;

@@ -147,7 +147,7 @@ final class HostingReader {
             return hocon;
         } catch (BadInputException rejected) {
             var problem = rejected.problems().get(0);
-            throw new MalformedTextException("invalid HOCON: " + problem.what(), problem.remedy());
+            throw new MalformedTextException("invalid HOCON: " + problem.what(), problem.remedy(), rejected);
         } catch (ConfigException invalid) {
             throw new MalformedTextException(
                     "invalid HOCON: "
@@ -155,7 +155,8 @@ final class HostingReader {
                                     .lines()
                                     .findFirst()
                                     .orElse(""),
-                    "use HOCON, as in host_config: akka.cluster.failure-detector.threshold = 12");
+                    "use HOCON, as in host_config: akka.cluster.failure-detector.threshold = 12",
+                    invalid);
         }
     }
 

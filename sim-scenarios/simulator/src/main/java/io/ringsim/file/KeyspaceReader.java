@@ -209,11 +209,11 @@ final class KeyspaceReader {
         if (rows.isEmpty() || bytes.isEmpty()) {
             return Optional.empty();
         }
-        long all = (long) rows.get() * bytes.get();
-        if (all > MAX_TABLE_BYTES) {
+        long tableBytes = (long) rows.get() * bytes.get();
+        if (tableBytes > MAX_TABLE_BYTES) {
             keys.error(
                     "rows",
-                    Units.formatSize(all) + " of rows is too much for a simulation, which keeps rows in memory",
+                    Units.formatSize(tableBytes) + " of rows is too much for a simulation, which keeps rows in memory",
                     "use at most " + Units.formatSize(MAX_TABLE_BYTES)
                             + ", and put the rest into a second table with data_per_node:");
             return Optional.empty();

@@ -178,7 +178,8 @@ final class ModelReader {
             CassandraTokenAllocator.forKeyspace(ReplicationStrategy.of(replication.className(), replication.options()));
             return name;
         } catch (IllegalArgumentException unsupported) {
-            throw new MalformedTextException(String.valueOf(unsupported.getMessage()), "use " + FOR_REPLICAS);
+            throw new MalformedTextException(
+                    String.valueOf(unsupported.getMessage()), "use " + FOR_REPLICAS, unsupported);
         }
     }
 

@@ -60,9 +60,9 @@ final class NamedVariants {
             return document;
         }
         Yaml changed = document;
-        for (var own : overlay.entries().entrySet()) {
-            String path = own.getKey();
-            var change = own.getValue();
+        for (var override : overlay.entries().entrySet()) {
+            String path = override.getKey();
+            var change = override.getValue();
             if (SHARED.contains(path.split("\\.", -1)[0])) {
                 problems.error(change.key(), "a variant cannot set " + path, "move it to the top level of the file");
             } else if (path.contains(".")) {

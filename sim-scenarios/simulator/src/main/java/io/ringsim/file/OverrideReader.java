@@ -102,9 +102,9 @@ final class OverrideReader {
         var named = symbols.locations().keySet().stream()
                 .filter(node -> names.contains(node.value()))
                 .toList();
-        var all = new LinkedHashSet<>(names);
-        symbols.processes().sharedWith(named).forEach(node -> all.add(node.value()));
-        return List.copyOf(all);
+        var nodeNames = new LinkedHashSet<>(names);
+        symbols.processes().sharedWith(named).forEach(node -> nodeNames.add(node.value()));
+        return List.copyOf(nodeNames);
     }
 
     private static List<String> targets(Keys entry, String key) {
@@ -163,13 +163,13 @@ final class OverrideReader {
                         && !key.equals("capacity")
                         && (!DISTRIBUTIONS.contains(key) || byNode.entries().containsKey("others"))) {
                     var example = byNode.entries().entrySet().stream()
-                            .filter(own -> !own.getKey().equals("others"))
-                            .map(own -> "{ node: %s, %s: { %s: %s } }"
+                            .filter(entry -> !entry.getKey().equals("others"))
+                            .map(entry -> "{ node: %s, %s: { %s: %s } }"
                                     .formatted(
-                                            own.getKey(),
+                                            entry.getKey(),
                                             name,
                                             key,
-                                            text(own.getValue().value())))
+                                            text(entry.getValue().value())))
                             .collect(Collectors.joining(", ", "[", "]"));
                     keys.error(
                             key,

@@ -86,7 +86,7 @@ public final class PluginJars extends URLClassLoader {
             addURL(jar.toUri().toURL());
         } catch (IOException broken) {
             throw BadInputException.in(
-                    place, "is not a readable jar (" + broken.getMessage() + ")", "build the jar again");
+                    place, "is not a readable jar (" + broken.getMessage() + ")", "build the jar again", broken);
         }
     }
 
@@ -95,7 +95,7 @@ public final class PluginJars extends URLClassLoader {
             PluginChecks.checkInstalled();
         } catch (PluginException invalid) {
             var place = jars.stream().map(jar -> OPTION + " " + jar).collect(Collectors.joining(" "));
-            throw BadInputException.in(place, String.valueOf(invalid.getMessage()), "");
+            throw BadInputException.in(place, String.valueOf(invalid.getMessage()), "", invalid);
         }
     }
 }

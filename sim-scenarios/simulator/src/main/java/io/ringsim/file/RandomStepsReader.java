@@ -70,7 +70,7 @@ final class RandomStepsReader {
                 keys.error("until", "the period ends before it starts", "set until to a later time than from");
                 return Optional.empty();
             }
-            return chosen.flatMap(some -> end.map(time -> new RandomSteps(some, start, time, rhythm)));
+            return chosen.flatMap(chosenKinds -> end.map(time -> new RandomSteps(chosenKinds, start, time, rhythm)));
         });
     }
 
@@ -97,16 +97,16 @@ final class RandomStepsReader {
     private static Optional<List<String>> mix(
             Keys keys, List<String> kinds, List<String> extras, ScenarioSymbols symbols) {
 
-        var all = new ArrayList<>(kinds);
+        var allKinds = new ArrayList<>(kinds);
         if (symbols.storesRows() && extras.contains(StatementGenerator.KIND)) {
-            all.add(StatementGenerator.KIND);
+            allKinds.add(StatementGenerator.KIND);
         }
         var mix = new LinkedHashSet<String>();
         for (Yaml value : keys.list("mix")) {
             Keys.read(
                             value,
                             "mix",
-                            text -> extras.contains(text) ? List.of(text) : kinds(text, all),
+                            text -> extras.contains(text) ? List.of(text) : kinds(text, allKinds),
                             symbols.problems())
                     .ifPresent(mix::addAll);
         }

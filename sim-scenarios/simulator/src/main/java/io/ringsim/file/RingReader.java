@@ -65,7 +65,7 @@ final class RingReader {
 
     /** Adds the datacenters that an imported ring is yet to get. */
     void addEmpty(Keys map) {
-        var all = new ArrayList<>(symbols.ring().datacenters());
+        var datacenters = new ArrayList<>(symbols.ring().datacenters());
         for (var added : datacenters(map, symbols.ring().partitioner())) {
             if (symbols.datacenters().contains(added.name()) || !added.nodes().isEmpty()) {
                 map.error(
@@ -73,9 +73,9 @@ final class RingReader {
                         "an import can add only a new datacenter without nodes",
                         "use an unused name, and nodes: 0");
             }
-            all.add(added);
+            datacenters.add(added);
         }
-        symbols.ring(symbols.ring().withDatacenters(all));
+        symbols.ring(symbols.ring().withDatacenters(datacenters));
     }
 
     private List<RingSpec.Datacenter> datacenters(Keys map, Partitioner partitioner) {
@@ -167,14 +167,14 @@ final class RingReader {
             return Optional.of(new RingSpec.Node(id.get(), new Location(datacenter, rack), numTokens, List.of()));
         }
         return Keys.of(value, name, symbols.problems()).map(keys -> {
-            String given = keys.text("rack").orElse(rack);
-            if (!racks.contains(given)) {
-                keys.error("rack", "unknown rack " + given + " in " + datacenter, remedyForRack(given, racks));
+            String nodeRack = keys.text("rack").orElse(rack);
+            if (!racks.contains(nodeRack)) {
+                keys.error("rack", "unknown rack " + nodeRack + " in " + datacenter, remedyForRack(nodeRack, racks));
             }
             List<Token> tokens = tokens(keys, id.get(), partitioner);
             int count = tokens.isEmpty() ? numTokens(keys, numTokens) : checkTokenCount(keys, tokens.size());
             keys.finish();
-            return new RingSpec.Node(id.get(), new Location(datacenter, given), count, tokens);
+            return new RingSpec.Node(id.get(), new Location(datacenter, nodeRack), count, tokens);
         });
     }
 
@@ -256,12 +256,12 @@ final class RingReader {
         }
         for (int i = 0; i < nodes.size(); i++) {
             RingSpec.Node node = nodes.get(i);
-            var own = new ArrayList<Token>();
+            var nodeTokens = new ArrayList<Token>();
             for (int k = i; k < tokens.get().size(); k += nodes.size()) {
                 Yaml text = new Yaml.Scalar(value.place(), tokens.get().get(k).toString(), false, true, false);
-                symbols.token(text, node.node(), partitioner).ifPresent(own::add);
+                symbols.token(text, node.node(), partitioner).ifPresent(nodeTokens::add);
             }
-            nodes.set(i, new RingSpec.Node(node.node(), node.location(), numTokens, own));
+            nodes.set(i, new RingSpec.Node(node.node(), node.location(), numTokens, nodeTokens));
         }
     }
 }

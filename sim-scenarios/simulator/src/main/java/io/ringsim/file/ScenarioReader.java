@@ -399,13 +399,14 @@ public final class ScenarioReader {
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException invalid) {
-            throw new MalformedTextException("'" + text + "' is not a valid seed", "use a 64-bit integer, such as 42");
+            throw new MalformedTextException(
+                    "'" + text + "' is not a valid seed", "use a 64-bit integer, such as 42", invalid);
         }
     }
 
     /** Adds two sizes, saturating at {@code Long.MAX_VALUE}. */
-    private static long sum(long one, long other) {
-        long sum = one + other;
+    private static long sum(long first, long second) {
+        long sum = first + second;
         return sum < 0 ? Long.MAX_VALUE : sum;
     }
 
@@ -415,26 +416,30 @@ public final class ScenarioReader {
                 && model.disk().capacities().isEmpty()
                 && symbols.datacenters().size() == 1;
         for (RingSpec.Node node : symbols.ring().nodes()) {
-            long sizes = keyspaces.stream()
-                    .flatMap(keyspace -> keyspace.tables().stream())
-                    .mapToLong(table ->
-                            table.exceptions().getOrDefault(node.node(), hasEqualDisks ? table.dataPerNode() : 0))
-                    .reduce(0, ScenarioReader::sum);
+            long sizes = sizedBytes(keyspaces, node, hasEqualDisks);
             long rows = keyspaces.stream()
                     .flatMap(keyspace -> keyspace.rowTables().stream())
                     .mapToLong(table -> TABLE_OVERHEAD + table.rows() * (table.rowBytes() + ROW_OVERHEAD))
                     .sum();
-            long all = sum(sizes, rows);
+            long totalBytes = sum(sizes, rows);
             long capacity = model.of(node.node(), node.location()).disk().capacityOf(node.node());
-            if (all > capacity) {
+            if (totalBytes > capacity) {
                 keys.error(
                         keys.has("model") ? "model" : "keyspaces",
-                        node.node() + (rows > 0 ? " may hold " : " holds ") + Units.formatSize(all)
+                        node.node() + (rows > 0 ? " may hold " : " holds ") + Units.formatSize(totalBytes)
                                 + " on a disk of "
                                 + Units.formatSize(capacity),
                         "lower " + (rows > 0 ? "rows" : "data_per_node") + " or raise model.disk.capacity");
                 return;
             }
         }
+    }
+
+    private static long sizedBytes(List<KeyspaceSpec> keyspaces, RingSpec.Node node, boolean hasEqualDisks) {
+        return keyspaces.stream()
+                .flatMap(keyspace -> keyspace.tables().stream())
+                .mapToLong(
+                        table -> table.exceptions().getOrDefault(node.node(), hasEqualDisks ? table.dataPerNode() : 0))
+                .reduce(0, ScenarioReader::sum);
     }
 }

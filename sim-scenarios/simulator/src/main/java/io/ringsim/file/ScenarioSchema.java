@@ -118,10 +118,10 @@ public final class ScenarioSchema {
                     .add(profile.toString());
         }
         var parts = new StringJoiner("; ", " Default: ", ".");
-        profiles.forEach((value, names) -> parts.add(
-                names.contains(Profile.RINGSIM.toString())
-                        ? value
-                        : value + (names.size() == 1 ? " in profile " : " in profiles ") + String.join(", ", names)));
+        profiles.forEach((value, names) -> {
+            String inProfiles = (names.size() == 1 ? " in profile " : " in profiles ") + String.join(", ", names);
+            parts.add(names.contains(Profile.RINGSIM.toString()) ? value : value + inProfiles);
+        });
         return parts.toString();
     }
 
@@ -139,14 +139,14 @@ public final class ScenarioSchema {
         var step = (keys.has("table") && !keys.has("key") && !keys.has("tag") ? "cql." : "")
                 + keys.path(keys.has("do") ? "do" : "fault").path("const").asText();
         for (var key : keys.properties()) {
-            var own = path + "." + key.getKey();
+            var keyPath = path + "." + key.getKey();
             var ofStep = key.getKey().matches("do|fault") ? step : step + "." + key.getKey();
             var text = descriptions.getProperty(
-                    key.getKey() + ":" + step, descriptions.getProperty(ofStep, descriptions.getProperty(own)));
+                    key.getKey() + ":" + step, descriptions.getProperty(ofStep, descriptions.getProperty(keyPath)));
             if (text != null) {
                 ((ObjectNode) key.getValue()).put("description", text);
             }
-            describe(key.getValue(), own, descriptions);
+            describe(key.getValue(), keyPath, descriptions);
         }
         schema.path("anyOf").forEach(alternative -> describe(alternative, path, descriptions));
         schema.path("oneOf").forEach(alternative -> describe(alternative, path, descriptions));

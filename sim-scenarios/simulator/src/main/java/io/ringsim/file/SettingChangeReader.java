@@ -11,6 +11,7 @@ import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.MappingSchema;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Reads the step {@code do: set}. */
@@ -38,21 +39,7 @@ final class SettingChangeReader {
                 .filter(any -> isCounted || !TimelineReader.is(target, "node", "all"))
                 .flatMap(value -> symbols.targets(value, "node"))
                 .map(group -> isCounted ? NodeCount.take(step, group, earlier, symbols) : group);
-        var values = new TreeMap<String, String>();
-        for (var setting : SettingTable.changeableAtRunTime()) {
-            var key = setting.name();
-            try {
-                step.read(key, text -> setting.text(setting.read(text, configured, profile)))
-                        .ifPresent(text -> values.put(key, text));
-            } catch (Setting.NoEffect unused) {
-                step.error(key, unused.description(key), unused.remedy());
-            }
-        }
-        for (var entire : List.of(SettingTable.ENTIRE_THROUGHPUT, SettingTable.ENTIRE_INTER_DC_THROUGHPUT)) {
-            if (values.containsKey(entire.name()) && !configured.engine().streamEntireSSTables()) {
-                step.error(entire.name(), entire + " has no effect without stream_entire_sstables", "remove the key");
-            }
-        }
+        var values = readValues(step, configured, profile);
         for (var key : step.unread()) {
             if (ModelReader.SHAPE.keys().containsKey(key) && step.has(key)) {
                 symbols.problems().error(step.placeOf(key), key + " cannot be changed on a running node", REMEDY);
@@ -68,5 +55,24 @@ final class SettingChangeReader {
         return symbols.problems().errors().size() == errors
                 ? Optional.of(new SettingChange(nodes.orElse(List.of()), values))
                 : Optional.empty();
+    }
+
+    private static SortedMap<String, String> readValues(Keys step, Tuning configured, Profile profile) {
+        var values = new TreeMap<String, String>();
+        for (var setting : SettingTable.changeableAtRunTime()) {
+            var key = setting.name();
+            try {
+                step.read(key, text -> setting.text(setting.read(text, configured, profile)))
+                        .ifPresent(text -> values.put(key, text));
+            } catch (Setting.NoEffect unused) {
+                step.error(key, unused.description(key), unused.remedy());
+            }
+        }
+        for (var entire : List.of(SettingTable.ENTIRE_THROUGHPUT, SettingTable.ENTIRE_INTER_DC_THROUGHPUT)) {
+            if (values.containsKey(entire.name()) && !configured.engine().streamEntireSSTables()) {
+                step.error(entire.name(), entire + " has no effect without stream_entire_sstables", "remove the key");
+            }
+        }
+        return values;
     }
 }

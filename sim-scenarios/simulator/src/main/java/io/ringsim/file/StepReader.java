@@ -53,10 +53,10 @@ public final class StepReader {
     private static RingSpec withNodes(RingSpec ring, List<RingSpec.Node> nodes) {
         var datacenters = new ArrayList<RingSpec.Datacenter>();
         for (var dc : ring.datacenters()) {
-            var own = nodes.stream()
+            var localNodes = nodes.stream()
                     .filter(node -> node.location().datacenter().equals(dc.name()))
                     .toList();
-            datacenters.add(new RingSpec.Datacenter(dc.name(), dc.racks(), dc.numTokens(), own));
+            datacenters.add(new RingSpec.Datacenter(dc.name(), dc.racks(), dc.numTokens(), localNodes));
         }
         return ring.withDatacenters(datacenters);
     }

@@ -125,29 +125,33 @@ final class StepSequence {
         }
         int first = steps.size();
         for (int round = 0; round < repeat; round++) {
-            Step.Start trigger = round == 0
-                    ? start.get()
-                    : every.isEmpty()
-                            ? next
-                            : new Step.With(name.orElseThrow(), every.get().multipliedBy(round), Optional.empty());
-            for (int batch = 0; batch < batches.size(); batch++) {
-                var gap = actions.get().gaps().get(batch);
-                trigger = gap == null ? trigger : new Step.After(Step.PREVIOUS, gap, Optional.empty());
-                for (var action : batches.get(batch)) {
-                    steps.add(new Step(
-                            trigger,
-                            action,
-                            actions.get().retry(),
-                            name,
-                            actions.get().ifPresent()));
-                    sources.add(item);
-                    trigger = new Step.With(Step.PREVIOUS, Duration.ZERO, Optional.empty());
-                }
-                trigger = next;
-            }
+            Step.Start trigger = round == 0 ? start.get() : startOfRepetition(round, name, every, next);
+            addRound(item, actions.get(), name, trigger, next);
         }
         if (!item.bool(WAIT_FOR_RING).orElse(true)) {
             skipRingWaits(item, steps.subList(first, steps.size()));
+        }
+    }
+
+    private static Step.Start startOfRepetition(
+            int round, Optional<String> name, Optional<Duration> every, Step.Start next) {
+        return every.isEmpty()
+                ? next
+                : new Step.With(name.orElseThrow(), every.get().multipliedBy(round), Optional.empty());
+    }
+
+    /** Appends one repetition of an item. The actions of a batch start together. */
+    private void addRound(Keys item, Actions actions, Optional<String> name, Step.Start start, Step.Start next) {
+        var trigger = start;
+        for (int batch = 0; batch < actions.batches().size(); batch++) {
+            var gap = actions.gaps().get(batch);
+            trigger = gap == null ? trigger : new Step.After(Step.PREVIOUS, gap, Optional.empty());
+            for (var action : actions.batches().get(batch)) {
+                steps.add(new Step(trigger, action, actions.retry(), name, actions.ifPresent()));
+                sources.add(item);
+                trigger = new Step.With(Step.PREVIOUS, Duration.ZERO, Optional.empty());
+            }
+            trigger = next;
         }
     }
 
@@ -299,7 +303,7 @@ final class StepSequence {
         path.add(index);
         var cycle = path.stream()
                 .skip(path.indexOf(index))
-                .map(one -> steps.get(one).label())
+                .map(stepIndex -> steps.get(stepIndex).label())
                 .collect(Collectors.joining(" -> "));
         problems.error(
                 placeOf(index), "the steps wait for each other in a cycle: " + cycle, "start one of them with at: 10s");

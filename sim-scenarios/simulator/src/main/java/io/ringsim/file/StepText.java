@@ -55,7 +55,7 @@ public final class StepText {
         var details = new ArrayList<>(keys.entries());
         details.remove(0); // do: or fault:, which names the action
         var action = step.action().name();
-        var name = step.name().filter(given -> !given.equals(action)).map(given -> given + ": ");
+        var name = step.name().filter(stepName -> !stepName.equals(action)).map(stepName -> stepName + ": ");
         var node = step.node().map(NodeId::value).orElse("");
         boolean hasNodeKey = details.remove("node: " + YamlText.quoted(node));
         var rest = details.isEmpty() ? "" : " (" + String.join(", ", details) + ")";

@@ -95,26 +95,12 @@ final class TimelineReader {
             var guard = item.read("when", text -> condition(text, item)).flatMap(condition -> condition);
             var step = StepSequence.actionKeys(item);
             Optional<Duration> retry = step.has("do") ? step.read("retry", TimelineReader::retry) : Optional.empty();
-            if (joining.containsKey(item)) {
-                if (List.of().equals(joining.get(item))) {
-                    // An error has ended the reading early, so these valid keys may be unread.
-                    step.present(List.of("node", "dc", "rack", "tokens", "num_tokens"));
-                }
-                step.finish();
-                if (item.has("repeat")) {
-                    item.error("repeat", "a node can join only once", "use count: 3 in a bootstrap step");
-                }
-                sequence.add(
-                        item,
-                        guard,
-                        Optional.of(joining.get(item))
-                                .filter(joins -> !joins.isEmpty())
-                                .map(joins -> new StepSequence.Actions(
-                                        joins, joins.get(0).get(0).name(), retry, false)));
-            } else {
-                sequence.add(item, guard, actions(step, retry, sequence));
-            }
-            if (symbols.problems().errorCount() > errors || List.of().equals(joining.get(item))) {
+            var joins = joining.get(item);
+            sequence.add(
+                    item,
+                    guard,
+                    joins == null ? actions(step, retry, sequence) : finishJoins(item, step, joins, retry));
+            if (symbols.problems().errorCount() > errors || List.of().equals(joins)) {
                 symbols.invalidStep(item);
             }
         }
@@ -129,6 +115,23 @@ final class TimelineReader {
         return steps;
     }
 
+    /** Checks the remaining keys of a bootstrap or replace step. Returns empty if the step has no valid joins. */
+    private static Optional<StepSequence.Actions> finishJoins(
+            Keys item, Keys step, List<List<Step.Action>> joins, Optional<Duration> retry) {
+        if (joins.isEmpty()) {
+            // An error has ended the reading early, so these valid keys may be unread.
+            step.present(List.of("node", "dc", "rack", "tokens", "num_tokens"));
+        }
+        step.finish();
+        if (item.has("repeat")) {
+            item.error("repeat", "a node can join only once", "use count: 3 in a bootstrap step");
+        }
+        return joins.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new StepSequence.Actions(joins, joins.get(0).get(0).name(), retry, false));
+    }
+
     /** Returns the valid actions, in one batch for each process. */
     private List<List<Step.Action>> batches(Stream<Optional<? extends OperatorAction>> joins) {
         return split(joins.<Step.Action>flatMap(Optional::stream).toList(), Batching.BY_PROCESS);
@@ -139,14 +142,14 @@ final class TimelineReader {
         if (is(written, "do", SettingChange.NAME)) {
             return SettingChangeReader.read(
                             written, earlier.entries(), symbols, symbols.model().tuning(), rings.profile())
-                    .map(one -> new StepSequence.Actions(List.of(List.of(one)), one.name(), retry, false));
+                    .map(action -> new StepSequence.Actions(List.of(List.of(action)), action.name(), retry, false));
         }
         var statement = CqlStepReader.kindOf(written);
         if (statement.isPresent()) {
             written.text("do");
             var read = CqlStepReader.read(statement.get(), written, symbols);
             written.finish();
-            return read.map(one -> new StepSequence.Actions(List.of(List.of(one)), one.name(), retry, false));
+            return read.map(action -> new StepSequence.Actions(List.of(List.of(action)), action.name(), retry, false));
         }
         var batching = batchingOf(written);
         boolean isRolling = is(written, "do", ROLLING_RESTART);
@@ -610,9 +613,11 @@ final class TimelineReader {
         boolean startTogether = second.start() instanceof Step.Relative relative
                 ? areAdjacent && relative.equals(new Step.With(Step.PREVIOUS, Duration.ZERO, Optional.empty()))
                 : second.start().equals(first.start());
-        if (first.action() instanceof OperatorAction.Bootstrap one
+        if (first.action() instanceof OperatorAction.Bootstrap bootstrap
                 && second.action() instanceof OperatorAction.Bootstrap other) {
-            return startTogether && one.numTokens() == other.numTokens() && one.streams() == other.streams();
+            return startTogether
+                    && bootstrap.numTokens() == other.numTokens()
+                    && bootstrap.streams() == other.streams();
         }
         return startTogether && first.action().name().equals(second.action().name());
     }

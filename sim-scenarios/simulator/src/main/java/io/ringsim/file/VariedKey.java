@@ -47,8 +47,7 @@ record VariedKey(String path, SourceSpan place, List<Yaml> values) {
                             : "vary a setting, such as model.ring_delay");
             return Optional.empty();
         }
-        List<Yaml> items =
-                list instanceof Yaml.Sequence sequence ? sequence.items() : isRange(list) ? List.of(list) : List.of();
+        List<Yaml> items = itemsOf(list);
         if (items.isEmpty()) {
             problems.error(
                     place,
@@ -74,6 +73,13 @@ record VariedKey(String path, SourceSpan place, List<Yaml> values) {
             }
         }
         return Optional.of(new VariedKey(path, place, values)).filter(any -> !values.isEmpty());
+    }
+
+    private static List<Yaml> itemsOf(Yaml list) {
+        if (list instanceof Yaml.Sequence sequence) {
+            return sequence.items();
+        }
+        return isRange(list) ? List.of(list) : List.of();
     }
 
     private static boolean isRange(Yaml value) {

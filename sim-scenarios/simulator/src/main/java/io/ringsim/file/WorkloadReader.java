@@ -303,8 +303,8 @@ final class WorkloadReader {
             double deleted = deletes.get(keys, symbols);
             double written = writes.get(keys, symbols)
                     .orElse(read.map(share -> 1 - share - deleted).orElse(0.0));
-            double all = written + deleted + read.orElse(1 - written - deleted);
-            boolean isValid = written >= 0 && written + deleted <= 1 && Math.abs(all - 1) <= 1e-6;
+            double totalShare = written + deleted + read.orElse(1 - written - deleted);
+            boolean isValid = written >= 0 && written + deleted <= 1 && Math.abs(totalShare - 1) <= 1e-6;
             if (!isValid) {
                 keys.error(
                         "writes, reads and deletes do not add up to 100%",
@@ -363,9 +363,9 @@ final class WorkloadReader {
         return new KeyType<>(MappingSchema.oneOrMore(MappingSchema.enumOf(names)), reader, List::toString);
     }
 
-    private static <E extends Enum<E>> KeyType<E> words(String what, E[] constants) {
+    private static <E extends Enum<E>> KeyType<E> words(String noun, E[] constants) {
         return KeyType.oneOf(
-                what,
+                noun,
                 List.of(constants),
                 constant -> constant.name().toLowerCase(Locale.ROOT).replace('_', '-'));
     }

@@ -32,8 +32,9 @@ public final class DiskFaultHistory {
     /** Records that a fault begins or is cleared. */
     void set(Cause cause, boolean isActive) {
         long now = clock.nanos();
-        intervals.replaceAll(
-                one -> one.cause() == cause && one.until() > now ? new Interval(cause, one.from(), now) : one);
+        intervals.replaceAll(interval -> interval.cause() == cause && interval.until() > now
+                ? new Interval(cause, interval.from(), now)
+                : interval);
         if (isActive) {
             intervals.add(new Interval(cause, now, Long.MAX_VALUE));
         }
@@ -47,7 +48,9 @@ public final class DiskFaultHistory {
     /** Returns whether the disk was full at some time between the two ages. */
     public boolean wasFull(Duration fromAge, Duration untilAge) {
         return intervals.stream()
-                .anyMatch(one -> one.cause() == Cause.FULL && one.from() <= at(untilAge) && one.until() >= at(fromAge));
+                .anyMatch(interval -> interval.cause() == Cause.FULL
+                        && interval.from() <= at(untilAge)
+                        && interval.until() >= at(fromAge));
     }
 
     /**
@@ -60,9 +63,9 @@ public final class DiskFaultHistory {
         var newestFirst = intervals.stream()
                 .sorted(Comparator.comparingLong(Interval::until).reversed())
                 .toList();
-        for (var one : newestFirst) {
-            if (one.until() >= oldest) {
-                oldest = Math.min(oldest, one.from() - syncTime.toNanos());
+        for (var interval : newestFirst) {
+            if (interval.until() >= oldest) {
+                oldest = Math.min(oldest, interval.from() - syncTime.toNanos());
             }
         }
         return Duration.ofNanos(clock.nanos() - oldest);

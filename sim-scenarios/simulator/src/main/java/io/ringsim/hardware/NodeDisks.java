@@ -119,8 +119,8 @@ public final class NodeDisks {
     }
 
     private NodeDisk disk(NodeId node, Location location, SizedStore store) {
-        var own = settingsOf.apply(node, location);
-        var settings = own.storage();
+        var nodeSettings = settingsOf.apply(node, location);
+        var settings = nodeSettings.storage();
         var queue = new DiskQueue(
                 settings.readBytesPerSecond(), simulation.randomness().fork("disk queue of " + node));
         var ofNode = settings.withCapacity(settings.capacityOf(node));
@@ -135,6 +135,6 @@ public final class NodeDisks {
                 NANOS_PER_OPERATION,
                 settings.syncTime().toNanos()));
         return new RowsNodeDisk(
-                node, shared(own), files, disk, simulation.randomness().fork("disk of " + node));
+                node, shared(nodeSettings), files, disk, simulation.randomness().fork("disk of " + node));
     }
 }

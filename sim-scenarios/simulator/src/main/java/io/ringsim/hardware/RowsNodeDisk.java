@@ -251,10 +251,13 @@ public final class RowsNodeDisk implements NodeDisk {
     /** Returns whether the {@link #served} copy of a partition has all the data of another copy. */
     public boolean serves(PartitionId partition, Partition other) {
         var table = table(partition.table());
-        var own = served(partition);
+        var localCopy = served(partition);
         return table.isPresent()
-                && own.isPresent()
-                && own.get().merge(other, table.get()).equals(own.get().merge(own.get(), table.get()));
+                && localCopy.isPresent()
+                && localCopy
+                        .get()
+                        .merge(other, table.get())
+                        .equals(localCopy.get().merge(localCopy.get(), table.get()));
     }
 
     /** Returns the latest table of a name, if the node is running and has one. */
@@ -377,7 +380,7 @@ public final class RowsNodeDisk implements NodeDisk {
     /** Returns the complete snapshot of that name. */
     public Optional<Snapshots.Stored> snapshot(String name) {
         return untimed(() -> new SnapshotFiles(disk.reached()).find(Optional.empty())).snapshots().stream()
-                .filter(each -> each.spec().name().equals(name))
+                .filter(snapshot -> snapshot.spec().name().equals(name))
                 .findFirst();
     }
 
@@ -445,9 +448,9 @@ public final class RowsNodeDisk implements NodeDisk {
     private void scan(TableStore store, Consumer<Partition> consumer) throws IOException {
         var minimum = shared.partitioner().minimum();
         var page = RangeScan.of(new TokenRange(minimum, minimum), SCAN_PAGE);
-        for (var found = store.scan(page); !found.isEmpty(); found = store.scan(page)) {
-            found.forEach(consumer);
-            page = page.from(found.get(found.size() - 1).key());
+        for (var partitions = store.scan(page); !partitions.isEmpty(); partitions = store.scan(page)) {
+            partitions.forEach(consumer);
+            page = page.from(partitions.get(partitions.size() - 1).key());
         }
     }
 
@@ -498,27 +501,27 @@ public final class RowsNodeDisk implements NodeDisk {
     }
 
     private List<String> dataFiles() throws IOException {
-        var found = new ArrayList<String>();
+        var paths = new ArrayList<String>();
         for (var table : shared.tables().keySet()) {
             var directory = Tables.directoryOf(table);
             for (var name : disk.list(directory)) {
                 if (SSTableId.ofData(name).isPresent()) {
-                    found.add(directory + "/" + name);
+                    paths.add(directory + "/" + name);
                 }
             }
         }
-        return found;
+        return paths;
     }
 
     /** Returns the temporary files that have been neither completed nor deleted. */
     public List<String> unfinishedFiles() {
         return untimed(() -> {
-            var found = new ArrayList<String>();
+            var fileNames = new ArrayList<String>();
             for (var table : shared.tables().keySet()) {
-                found.addAll(disk.list(Tables.directoryOf(table)));
+                fileNames.addAll(disk.list(Tables.directoryOf(table)));
             }
-            found.removeIf(name -> !name.endsWith(".tmp"));
-            return found;
+            fileNames.removeIf(name -> !name.endsWith(".tmp"));
+            return fileNames;
         });
     }
 

@@ -63,10 +63,11 @@ public final class TableRows {
     }
 
     /** Returns whether the partition contains exactly the key's initial row, and that row is live. */
-    public boolean isIn(Partition found, Key key) {
-        return found.rows().size() == 1
-                && found.rows().get(0).isLive(0)
-                && found.rows()
+    public boolean isIn(Partition partition, Key key) {
+        return partition.rows().size() == 1
+                && partition.rows().get(0).isLive(0)
+                && partition
+                        .rows()
                         .get(0)
                         .cell(COLUMN)
                         .filter(cell -> cell.value().equals(value(key)))

@@ -40,15 +40,15 @@ final class GossipLog {
 
     void onMembershipEvent(Duration now, NodeId node, Membership.Event event) {
         if (event instanceof Membership.PeersDown markedDown) {
-            var known = down.computeIfAbsent(node, any -> new TreeSet<>());
-            report(now, node, markedDown.peers().stream().filter(known::add).toList(), List.of());
+            var downPeers = down.computeIfAbsent(node, any -> new TreeSet<>());
+            report(now, node, markedDown.peers().stream().filter(downPeers::add).toList(), List.of());
         } else if (event instanceof Membership.PeersUp markedUp) {
-            var known = down.computeIfAbsent(node, any -> new TreeSet<>());
+            var downPeers = down.computeIfAbsent(node, any -> new TreeSet<>());
             report(
                     now,
                     node,
                     List.of(),
-                    markedUp.peers().stream().filter(known::remove).toList());
+                    markedUp.peers().stream().filter(downPeers::remove).toList());
         } else if (event instanceof Membership.EndpointRemoved removed && unaware.containsKey(removed.node())) {
             unaware.remove(removed.node());
             count(now);

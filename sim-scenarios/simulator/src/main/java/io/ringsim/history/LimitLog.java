@@ -142,24 +142,24 @@ public final class LimitLog implements RingObserver, NetworkObserver {
 
     /** Returns the sessions as each of their ends reports them: those that have ended, and then the bytes of the others. */
     public List<Measurements.Session> sessions() {
-        var all = new ArrayList<>(sessions);
-        flows.values().forEach(flow -> flow.addUnreported(all));
-        return all;
+        var allSessions = new ArrayList<>(sessions);
+        flows.values().forEach(flow -> flow.addUnreported(allSessions));
+        return allSessions;
     }
 
     /** Returns what an operation has spent its time on, the longest part first. Its longest flow stands for all. */
     List<Limit> limitsOf(TrackedOperation operation, RunResult.OperationRun run) {
         var duration = run.ended().minus(run.started());
-        var own = new ArrayList<StreamFlow>();
+        var operationFlows = new ArrayList<StreamFlow>();
         run.sessions().stream()
                 .map(RunResult.SessionRun::plan)
                 .distinct()
-                .forEach(plan -> own.addAll(flowsByPlan.getOrDefault(plan, List.of())));
-        own.removeIf(flow -> !flow.hasData());
+                .forEach(plan -> operationFlows.addAll(flowsByPlan.getOrDefault(plan, List.of())));
+        operationFlows.removeIf(flow -> !flow.hasData());
 
         var limits = new ArrayList<Limit>();
-        var streaming =
-                Period.total(Period.union(own.stream().map(StreamFlow::period).toList()));
+        var streaming = Period.total(
+                Period.union(operationFlows.stream().map(StreamFlow::period).toList()));
         var rest = duration.minus(streaming);
         var request = operation.request(Request.class);
         var delay = request.map(
@@ -170,18 +170,19 @@ public final class LimitLog implements RingObserver, NetworkObserver {
         limits.add(workOf(operation).lasting(rest.minus(waited)));
 
         limits.removeIf(limit -> limit.time().toNanos() <= SHARE_MIN * duration.toNanos());
-        if (!own.isEmpty()) {
+        if (!operationFlows.isEmpty()) {
             var longest = Collections.max(
-                    own, Comparator.comparing(flow -> flow.period().length()));
-            var rivals = new LinkedHashSet<>(own);
+                    operationFlows, Comparator.comparing(flow -> flow.period().length()));
+            var rivals = new LinkedHashSet<>(operationFlows);
             longest.nodes().forEach(node -> rivals.addAll(flowsByNode.getOrDefault(node.id(), List.of())));
             var stall = longest.stall(rivals, faults.all());
             stall.ifPresent(limits::add);
             var stalled = stall.map(Limit::time).orElse(Duration.ZERO);
-            var found = longest.limits(rivals, stalled);
+            var flowLimits = longest.limits(rivals, stalled);
             // Even a short stream shows what would limit more data.
-            if (found.get(0).kind() != Kind.SESSION_OVERHEAD || streaming.toNanos() > SHARE_MIN * duration.toNanos()) {
-                found.forEach(limit -> limits.add(limit.lasting(streaming.minus(stalled))));
+            if (flowLimits.get(0).kind() != Kind.SESSION_OVERHEAD
+                    || streaming.toNanos() > SHARE_MIN * duration.toNanos()) {
+                flowLimits.forEach(limit -> limits.add(limit.lasting(streaming.minus(stalled))));
             }
         }
         // In Cassandra, the setting is missing before 4.0, and adds no threads since then.
@@ -211,9 +212,10 @@ public final class LimitLog implements RingObserver, NetworkObserver {
         if (operation.is(Cleanup.class)) {
             return limitOfCleanup(ring.node(id), operation.started());
         }
-        var kind = operation.isRestart()
-                ? Kind.DOWNTIME
-                : operation.is(Repair.class) ? Kind.VALIDATION : Kind.COORDINATION;
+        if (operation.isRestart()) {
+            return new Limit(Kind.DOWNTIME, id, 0, Duration.ZERO);
+        }
+        var kind = operation.is(Repair.class) ? Kind.VALIDATION : Kind.COORDINATION;
         return new Limit(kind, id, 0, Duration.ZERO);
     }
 

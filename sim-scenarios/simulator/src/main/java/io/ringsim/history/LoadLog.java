@@ -302,17 +302,17 @@ public final class LoadLog {
         var overloads = new ArrayList<Overload>();
         for (var use : resources()) {
             var gauge = gauges.of(use.resource());
-            var found = new ArrayList<>(
+            var overloaded = new ArrayList<>(
                     gauge.atLeast(SLIGHTLY_OVERLOADED, backgroundRates.atLeast(Double.MIN_VALUE, whole())));
-            found.removeIf(one -> one.length().compareTo(SUSTAINED) < 0);
-            found.addAll(gauge.atLeast(OVERLOADED, whole()));
-            var periods = Period.union(found);
+            overloaded.removeIf(period -> period.length().compareTo(SUSTAINED) < 0);
+            overloaded.addAll(gauge.atLeast(OVERLOADED, whole()));
+            var periods = Period.union(overloaded);
             if (!periods.isEmpty() && use.saturated().compareTo(SUSTAINED) >= 0) {
                 var last = periods.get(periods.size() - 1);
                 var loaded = backgroundRates.atLeast(Double.MIN_VALUE, periods);
                 // The traffic may stop at the end of a period, so the last rate is the one just before that.
                 var beforeEnd = loaded.stream()
-                        .map(one -> new Period(one.from(), one.until().minusNanos(1)))
+                        .map(period -> new Period(period.from(), period.until().minusNanos(1)))
                         .toList();
                 overloads.add(new Overload(
                         use.resource(),

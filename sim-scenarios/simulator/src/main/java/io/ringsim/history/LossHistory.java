@@ -147,13 +147,13 @@ public final class LossHistory {
     }
 
     /** Returns whether the other replicas are a quorum in other processes, and each has everything that a node had. */
-    private boolean isOnAllOthers(NodeInspector node, PartitionId partition, Partition own) {
+    private boolean isOnAllOthers(NodeInspector node, PartitionId partition, Partition localCopy) {
         var others = new ArrayList<>(rings.replicas(partition));
         others.remove(node.id());
         int inDatacenter = 0;
         for (var id : others) {
             var other = ring.node(id);
-            if (node.sharingProcess().contains(other) || !((RowsNodeDisk) other.disk()).serves(partition, own)) {
+            if (node.sharingProcess().contains(other) || !((RowsNodeDisk) other.disk()).serves(partition, localCopy)) {
                 return false;
             }
             inDatacenter += other.location().datacenter().equals(node.location().datacenter()) ? 1 : 0;

@@ -47,7 +47,7 @@ public final class NodeTimelines {
     }
 
     private Optional<Entry> last(NodeId node) {
-        return Optional.ofNullable(entries.get(node)).map(all -> all.get(all.size() - 1));
+        return Optional.ofNullable(entries.get(node)).map(timeline -> timeline.get(timeline.size() - 1));
     }
 
     /** Returns the node's role if it has had only one from the given time until now. */
@@ -61,11 +61,11 @@ public final class NodeTimelines {
 
     /** Returns the states that the node has had from the given time until now, newest first. */
     public List<Node.State> statesSince(NodeId node, Duration time) {
-        var all = entries.getOrDefault(node, List.of());
+        var timeline = entries.getOrDefault(node, List.of());
         var states = new ArrayList<Node.State>();
-        for (int i = all.size() - 1; i >= 0; i--) {
-            all.get(i).state().ifPresent(states::add);
-            if (all.get(i).at().compareTo(time) < 0) {
+        for (int i = timeline.size() - 1; i >= 0; i--) {
+            timeline.get(i).state().ifPresent(states::add);
+            if (timeline.get(i).at().compareTo(time) < 0) {
                 break;
             }
         }

@@ -72,14 +72,14 @@ final class OpenSession {
             last = file;
             reached = files.getOrDefault(file, 0L);
         }
-        long more = end - reached;
+        long newBytes = end - reached;
         reached = end;
-        count(now, file.from().equals(start.node()), more);
+        count(now, file.from().equals(start.node()), newBytes);
     }
 
-    private void count(Duration now, boolean isOut, long more) {
-        sent += isOut ? more : 0;
-        received += isOut ? 0 : more;
+    private void count(Duration now, boolean isOut, long bytes) {
+        sent += isOut ? bytes : 0;
+        received += isOut ? 0 : bytes;
         curve.add(now.toMillis(), sent + received);
     }
 }

@@ -57,10 +57,10 @@ public record OperationFacts(
      * Groups the attempts of each operation, in the order of their starts. A failed attempt belongs to the next one of its
      * name and node if its step has {@code retry}, if the next one resumes it, or if a node has begun either by itself.
      */
-    public static List<List<OperationFacts>> byOperation(List<OperationFacts> all) {
+    public static List<List<OperationFacts>> byOperation(List<OperationFacts> allAttempts) {
         var groups = new ArrayList<List<OperationFacts>>();
         var latest = new HashMap<String, List<OperationFacts>>();
-        for (var facts : all.stream()
+        for (var facts : allAttempts.stream()
                 .sorted(Comparator.comparingInt(OperationFacts::index))
                 .toList()) {
             var attempts = latest.get(facts.operation.toString());

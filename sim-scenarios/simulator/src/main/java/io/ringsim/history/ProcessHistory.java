@@ -30,21 +30,28 @@ public final class ProcessHistory {
 
     /** Records the state that a node's process has now. */
     void record(Duration now, NodeInspector node) {
-        var state = !node.isRunning() ? State.STOPPED : node.isPaused() ? State.PAUSED : State.RUNNING;
-        var own = outages.computeIfAbsent(node.id(), any -> new ArrayList<>());
-        if (!own.isEmpty() && own.get(own.size() - 1).isOngoing()) {
-            var last = own.get(own.size() - 1);
+        var state = stateOf(node);
+        var nodeOutages = outages.computeIfAbsent(node.id(), any -> new ArrayList<>());
+        if (!nodeOutages.isEmpty() && nodeOutages.get(nodeOutages.size() - 1).isOngoing()) {
+            var last = nodeOutages.get(nodeOutages.size() - 1);
             if (last.state() == state) {
                 return;
             }
-            own.set(own.size() - 1, new Outage(last.state(), last.from(), now));
+            nodeOutages.set(nodeOutages.size() - 1, new Outage(last.state(), last.from(), now));
             if (last.state() == State.PAUSED && node.disk() instanceof RowsNodeDisk disk) {
                 disk.faultHistory().add(DiskFaultHistory.Cause.PAUSED, now.minus(last.from()), Duration.ZERO);
             }
         }
         if (state != State.RUNNING) {
-            own.add(new Outage(state, now, ONGOING));
+            nodeOutages.add(new Outage(state, now, ONGOING));
         }
+    }
+
+    private static State stateOf(NodeInspector node) {
+        if (!node.isRunning()) {
+            return State.STOPPED;
+        }
+        return node.isPaused() ? State.PAUSED : State.RUNNING;
     }
 
     /** Returns whether the node was neither stopped nor paused between two times, both inclusive. */

@@ -78,11 +78,11 @@ public final class ReplicationHistory {
         for (var entry : schema) {
             if (entry.definition().orElse(null) instanceof KeyspaceDefinition definition) {
                 var keyspace = definition.keyspace();
-                var all = periodsOf(keyspace.name());
-                if (entry.version() > all.lastKey()) {
-                    all.lastEntry().getValue().until = at;
+                var byVersion = periodsOf(keyspace.name());
+                if (entry.version() > byVersion.lastKey()) {
+                    byVersion.lastEntry().getValue().until = at;
                 }
-                var period = all.computeIfAbsent(entry.version(), any -> new Period(keyspace.replication(), at));
+                var period = byVersion.computeIfAbsent(entry.version(), any -> new Period(keyspace.replication(), at));
                 period.users.add(node);
                 reachedBy(node).put(keyspace.name(), period);
             }
@@ -98,12 +98,13 @@ public final class ReplicationHistory {
 
     /** Returns the indexes in {@link #all} of the strategies that a coordinator may have used between two times. */
     public List<Integer> inUse(String keyspace, Duration from, Duration until) {
-        var all = List.copyOf(periodsOf(keyspace).values());
+        var keyspacePeriods = List.copyOf(periodsOf(keyspace).values());
         var indexes = new ArrayList<Integer>();
-        for (int i = 0; i < all.size(); i++) {
-            var period = all.get(i);
+        for (int i = 0; i < keyspacePeriods.size(); i++) {
+            var period = keyspacePeriods.get(i);
             boolean hasBegun = i == 0 || period.from.compareTo(until) <= 0;
-            boolean hasEnded = i < all.size() - 1 && period.users.isEmpty() && period.until.compareTo(from) < 0;
+            boolean hasEnded =
+                    i < keyspacePeriods.size() - 1 && period.users.isEmpty() && period.until.compareTo(from) < 0;
             if (hasBegun && !hasEnded) {
                 indexes.add(i);
             }
@@ -113,8 +114,8 @@ public final class ReplicationHistory {
 
     /** Returns the strategies from the oldest one that was still in use at a time, to the latest. */
     public List<ReplicationStrategy> since(String keyspace, Duration time) {
-        var all = all(keyspace);
-        return all.subList(inUse(keyspace, time, time).get(0), all.size());
+        var replications = all(keyspace);
+        return replications.subList(inUse(keyspace, time, time).get(0), replications.size());
     }
 
     /** Returns whether a coordinator has used another strategy than the latest at or after a time. */

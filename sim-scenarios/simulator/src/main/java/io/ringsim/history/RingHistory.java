@@ -230,21 +230,21 @@ public final class RingHistory implements RingViews {
 
     /** Returns the replicas of a partition in each ring, and under each replication, from a time until now. */
     public List<List<NodeId>> replicasSince(Duration time, PartitionId partition) {
-        var all = new ArrayList<List<NodeId>>();
+        var replicaSets = new ArrayList<List<NodeId>>();
         for (var replication : replications.since(partition.table().keyspace(), time)) {
-            ringsSince(time).forEach(members -> all.add(replicas(members, replication, partition.key())));
+            ringsSince(time).forEach(members -> replicaSets.add(replicas(members, replication, partition.key())));
         }
-        return all;
+        return replicaSets;
     }
 
     private List<TokenRing> ringsSince(Duration time) {
-        var all = new ArrayList<TokenRing>();
+        var rings = new ArrayList<TokenRing>();
         for (var change : changes) {
             if (change.at().compareTo(time) >= 0) {
-                all.add(change.before());
+                rings.add(change.before());
             }
         }
-        all.add(latest());
-        return all;
+        rings.add(latest());
+        return rings;
     }
 }

@@ -353,18 +353,22 @@ public sealed interface RunEvent {
                     .collect(Collectors.groupingBy(MeasuredRequest::level, TreeMap::new, Collectors.toList()))
                     .values()
                     .stream()
-                    .map(some -> {
-                        var stats = RequestStats.of(some, request -> true);
+                    .map(levelRequests -> {
+                        var stats = RequestStats.of(levelRequests, request -> true);
                         return new RequestsCounted(
                                 at,
                                 Math.max(1, interval.toMillis()),
-                                some.get(0).workload(),
-                                some.get(0).level().name(),
+                                levelRequests.get(0).workload(),
+                                levelRequests.get(0).level().name(),
                                 stats.succeeded(),
                                 stats.failed(),
                                 stats.max().toMillis(),
-                                count(some.stream().filter(request -> !request.isSuccess()), MeasuredRequest::error),
-                                count(some.stream(), request -> LatencyHistogram.upperBound(request.latency())));
+                                count(
+                                        levelRequests.stream().filter(request -> !request.isSuccess()),
+                                        MeasuredRequest::error),
+                                count(
+                                        levelRequests.stream(),
+                                        request -> LatencyHistogram.upperBound(request.latency())));
                     })
                     .toList();
         }
@@ -427,10 +431,10 @@ public sealed interface RunEvent {
     record GossipSpread(Duration at, long unaware) implements RunEvent {
         @Override
         public Optional<String> logText() {
-            return Optional.of("topology change "
-                    + (unaware == 0
-                            ? "gossiped to all nodes"
-                            : "not yet gossiped to " + unaware + (unaware == 1 ? " node" : " nodes")));
+            if (unaware == 0) {
+                return Optional.of("topology change gossiped to all nodes");
+            }
+            return Optional.of("topology change not yet gossiped to " + unaware + (unaware == 1 ? " node" : " nodes"));
         }
     }
 

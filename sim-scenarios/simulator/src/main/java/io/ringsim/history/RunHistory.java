@@ -58,13 +58,13 @@ public final class RunHistory implements RingObserver {
 
     /** Returns the operation that has last streamed a key to a replica. */
     public Optional<TrackedOperation> lastStreamed(PartitionId partition, NodeId replica) {
-        var all = ring.operations();
-        for (int i = all.size() - 1; i >= 0; i--) {
-            for (var transfer : all.get(i).progress().transfers()) {
+        var operations = ring.operations();
+        for (int i = operations.size() - 1; i >= 0; i--) {
+            for (var transfer : operations.get(i).progress().transfers()) {
                 if (transfer.to().equals(replica)
                         && transfer.keyspace().equals(partition.table().keyspace())
                         && transfer.range().contains(partition.key().token())) {
-                    return Optional.of(all.get(i));
+                    return Optional.of(operations.get(i));
                 }
             }
         }
@@ -85,10 +85,10 @@ public final class RunHistory implements RingObserver {
     }
 
     private boolean wasRepeated(TrackedOperation attempt) {
-        var all = ring.operations();
+        var operations = ring.operations();
         return attempt.isDone()
                 && !attempt.isCompleted()
-                && all.subList(all.indexOf(attempt) + 1, all.size()).stream()
+                && operations.subList(operations.indexOf(attempt) + 1, operations.size()).stream()
                         .anyMatch(later -> later.isBegun()
                                 && later.name().equals(attempt.name())
                                 && later.node().equals(attempt.node()));

@@ -290,8 +290,9 @@ public final class RunLog implements RingObserver {
     }
 
     public void onEvent(Duration now, Clients.Event event) {
-        if (event instanceof Clients.Counted some) {
-            RunEvent.RequestsCounted.of(now, some.interval(), some.requests()).forEach(events);
+        if (event instanceof Clients.Counted counted) {
+            RunEvent.RequestsCounted.of(now, counted.interval(), counted.requests())
+                    .forEach(events);
         } else {
             hasChanges = true;
         }

@@ -317,10 +317,10 @@ public record RunResult(
         for (var run : invariants) {
             if (run.name().equals(check.title())) {
                 count += run.findings().stream()
-                        .filter(found -> found.kind() == kind)
+                        .filter(violation -> violation.kind() == kind)
                         .count();
                 count += run.tolerated().stream()
-                        .filter(one -> one.kind().equals(Optional.of(kind)))
+                        .filter(tolerated -> tolerated.kind().equals(Optional.of(kind)))
                         .count();
             }
         }
@@ -387,9 +387,9 @@ public record RunResult(
         }
 
         /** Returns a copy that includes the earlier attempts. */
-        public OperationRun since(Duration first, List<SessionRun> all) {
+        public OperationRun since(Duration first, List<SessionRun> allSessions) {
             return new OperationRun(
-                    operation, node, outcome, expected, reason, first, ended, all, dead, limits, refusal);
+                    operation, node, outcome, expected, reason, first, ended, allSessions, dead, limits, refusal);
         }
 
         OperationRun with(
@@ -562,7 +562,7 @@ public record RunResult(
                 DeclaredRequests declared,
                 List<StepRun> steps,
                 List<RequestCounts> attempts) {
-            var all = declared.addedTo(measured);
+            var allRequests = declared.addedTo(measured);
             var groups = RequestGroup.of(measured, declared, steps);
             var summary = new StringJoiner(" Workload: ");
             if (!declared.isEmpty()) {
@@ -577,9 +577,9 @@ public record RunResult(
             }
             return new ClientsRun(
                     summary.toString(),
-                    RequestStats.of(all, any -> true),
-                    RequestStats.of(all, request -> request.type().isWrite()),
-                    RequestStats.of(all, request -> request.type().isRead()),
+                    RequestStats.of(allRequests, any -> true),
+                    RequestStats.of(allRequests, request -> request.type().isWrite()),
+                    RequestStats.of(allRequests, request -> request.type().isRead()),
                     groups,
                     attempts,
                     measured.stream().anyMatch(request -> request.standsFor() > 0));
@@ -746,7 +746,7 @@ public record RunResult(
 
         /** Returns the violation of an expectation that has failed. Its evidence says best what happened. */
         public Violation violation() {
-            return evidence.map(found -> found.withMessage("expectation '" + name + "' failed: " + detail))
+            return evidence.map(violation -> violation.withMessage("expectation '" + name + "' failed: " + detail))
                     .orElseGet(() -> Violation.of(ViolationKind.EXPECTATION_NOT_MET, detail)
                             .withSubject(name));
         }

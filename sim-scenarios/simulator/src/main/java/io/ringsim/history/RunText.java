@@ -26,9 +26,9 @@ public final class RunText {
 
     private RunText() {}
 
-    public static String names(List<?> all) {
-        var named = all.stream().limit(NAMED_MAX).map(Object::toString).collect(Collectors.joining(", "));
-        return named + (all.size() > NAMED_MAX ? " and " + (all.size() - NAMED_MAX) + " more" : "");
+    public static String names(List<?> subjects) {
+        var named = subjects.stream().limit(NAMED_MAX).map(Object::toString).collect(Collectors.joining(", "));
+        return named + (subjects.size() > NAMED_MAX ? " and " + (subjects.size() - NAMED_MAX) + " more" : "");
     }
 
     public static List<FaultRun> faults(RunResult run, Duration from, Duration until) {
@@ -110,8 +110,8 @@ public final class RunText {
             return "it received " + Amounts.bytes(received) + " by streaming";
         }
         boolean wasCleaned = run.operations().stream()
-                .anyMatch(one -> one.operation().equals(OperationKind.CLEANUP.toString())
-                        && one.node().equals(disk.node()));
+                .anyMatch(operation -> operation.operation().equals(OperationKind.CLEANUP.toString())
+                        && operation.node().equals(disk.node()));
         boolean hasCopiedRows = wasCleaned && disk.cleanupCopies() == 0 && disk.compactionCopies() == 0;
         return hasCopiedRows && 2 * (disk.peak() - disk.end()) >= growth
                 ? CLEANUP_COPIES

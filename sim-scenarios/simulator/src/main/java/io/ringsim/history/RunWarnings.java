@@ -95,8 +95,8 @@ public final class RunWarnings {
         return requests.stream()
                 .reduce(RequestCounts::plus)
                 .filter(any -> isOutage && !isReported)
-                .map(all -> Warning.of(FAILED_REQUESTS, failures(all), "")
-                        .withSeverity(1 - (double) all.succeeded() / all.sent()));
+                .map(total -> Warning.of(FAILED_REQUESTS, failures(total), "")
+                        .withSeverity(1 - (double) total.succeeded() / total.sent()));
     }
 
     private static Optional<Warning> failedTraffic(RunResult run) {
@@ -110,21 +110,21 @@ public final class RunWarnings {
         });
     }
 
-    private static String failures(RequestCounts all) {
-        long failed = all.sent() - all.succeeded();
-        long unhealthy = failed - all.overloaded() - all.contended();
+    private static String failures(RequestCounts total) {
+        long failed = total.sent() - total.succeeded();
+        long unhealthy = failed - total.overloaded() - total.contended();
         var causes = new ArrayList<String>();
         if (unhealthy > 0) {
             causes.add(
                     Amounts.count(unhealthy) + " because too few replicas were healthy or a node they used was faulty");
         }
-        if (all.overloaded() > 0) {
-            causes.add(Amounts.count(all.overloaded()) + " because a CPU, disk or link was too slow for the timeout");
+        if (total.overloaded() > 0) {
+            causes.add(Amounts.count(total.overloaded()) + " because a CPU, disk or link was too slow for the timeout");
         }
-        if (all.contended() > 0) {
-            causes.add(Amounts.count(all.contended()) + " because of Paxos contention");
+        if (total.contended() > 0) {
+            causes.add(Amounts.count(total.contended()) + " because of Paxos contention");
         }
-        return Amounts.count(failed) + " of " + Amounts.count(all.sent(), "attempt") + " failed: "
+        return Amounts.count(failed) + " of " + Amounts.count(total.sent(), "attempt") + " failed: "
                 + String.join(", ", causes);
     }
 }

@@ -80,10 +80,10 @@ public final class SessionLog implements NetworkObserver {
     /** Handles a translated event of a node, and passes on the start and the end of a session. Ignores other events. */
     public void onEvent(RunEvent event) {
         if (event instanceof RunEvent.SessionPrepared start) {
-            var known =
+            var existing =
                     open.putIfAbsent(new SessionKey(start.plan(), start.node(), start.peer()), new OpenSession(start));
-            if (known != null) {
-                known.begun++;
+            if (existing != null) {
+                existing.begun++;
             }
             events.accept(start);
         } else if (event instanceof RunEvent.FileProgressed file && !seesChunks) {

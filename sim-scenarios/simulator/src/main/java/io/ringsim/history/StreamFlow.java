@@ -85,7 +85,7 @@ final class StreamFlow {
     private final Map<Limit, Double> shared = new LinkedHashMap<>();
 
     /** The seconds of the resources that each session has to itself, and of the utilization by all work. */
-    private final Map<Limit, Double> own = new LinkedHashMap<>();
+    private final Map<Limit, Double> ownSeconds = new LinkedHashMap<>();
 
     StreamFlow(RingInspector ring, LoadLog load, NodeInspector sender, NodeInspector receiver) {
         this.ring = ring;
@@ -219,19 +219,19 @@ final class StreamFlow {
         double receiving =
                 (double) receiver.settings().costs().receiveNanos(MEBIBYTE, isEntire, cost.rewriteCost()) / MEBIBYTE;
         if (sending > receiving) {
-            add(own, Kind.COPYING_CORE, sender, rate(sending), parallel);
+            add(ownSeconds, Kind.COPYING_CORE, sender, rate(sending), parallel);
         } else {
             // Tables differ in their cost, but take turns on the same threads.
             var kind = isEntire ? Kind.COPYING_CORE : Kind.REWRITING_THREADS;
             var limit = threadLimits.computeIfAbsent(
                     kind, any -> new Limit(kind, receiver.id(), rate(receiving), Duration.ZERO));
-            own.merge(limit, uncharged * receiving / 1e9 / cost.threads() / parallel, Double::sum);
+            ownSeconds.merge(limit, uncharged * receiving / 1e9 / cost.threads() / parallel, Double::sum);
         }
         var chunks = ring.settings().streaming().chunks();
         ring.network().delaysIfClear(sender.id(), receiver.id()).ifPresent(delays -> {
             double nanosPerByte =
                     (double) delays.roundTrip() / chunks.windowBytes() + delays.retransmission() / chunks.bytesMax();
-            own.merge(
+            ownSeconds.merge(
                     new Limit(Kind.LATENCY, receiver.id(), 0, Duration.ZERO),
                     uncharged * nanosPerByte / 1e9 / parallel,
                     Double::sum);
@@ -248,7 +248,7 @@ final class StreamFlow {
     }
 
     private void addBusy(Kind kind, NodeInspector node, double seconds) {
-        own.merge(new Limit(kind, node.id(), 0, Duration.ZERO), seconds, Double::sum);
+        ownSeconds.merge(new Limit(kind, node.id(), 0, Duration.ZERO), seconds, Double::sum);
     }
 
     private static long rate(double nanosPerByte) {
@@ -288,7 +288,7 @@ final class StreamFlow {
     }
 
     private Map<Limit, Double> seconds(Collection<StreamFlow> rivals) {
-        var seconds = new LinkedHashMap<>(own);
+        var seconds = new LinkedHashMap<>(ownSeconds);
         for (var flow : rivals) {
             double overlap = flow.period().fractionIn(period());
             for (var limit : shared.keySet()) {

@@ -52,15 +52,15 @@ public record DeclaredRequests(List<Series> series, List<Period> periods, Predic
 
     private List<Part> parts() {
         var parts = new ArrayList<Part>();
-        for (var one : series) {
+        for (var traffic : series) {
             for (var period : periods) {
                 var from = period.from();
                 while (from.compareTo(period.until()) < 0) {
                     var held = new Period(
-                                    from, Objects.requireNonNullElse(one.outcomes.higherKey(from), period.until()))
+                                    from, Objects.requireNonNullElse(traffic.outcomes.higherKey(from), period.until()))
                             .intersect(period);
-                    double requests = one.rate.requestsBy(held.until()) - one.rate.requestsBy(from);
-                    Objects.requireNonNull(one.outcomes.floorEntry(from))
+                    double requests = traffic.rate.requestsBy(held.until()) - traffic.rate.requestsBy(from);
+                    Objects.requireNonNull(traffic.outcomes.floorEntry(from))
                             .getValue()
                             .forEach((kind, shares) -> parts.add(new Part(held, kind, shares, requests)));
                     from = held.until();
@@ -80,9 +80,9 @@ public record DeclaredRequests(List<Series> series, List<Period> periods, Predic
         if (series.isEmpty()) {
             return sent;
         }
-        var all = requests(0);
-        all.addAll(sent);
-        return all;
+        var combined = requests(0);
+        combined.addAll(sent);
+        return combined;
     }
 
     /** Returns fewer weighted requests, which are precise enough for a chart. */
@@ -132,9 +132,9 @@ public record DeclaredRequests(List<Series> series, List<Period> periods, Predic
 
     /** Returns whether there is declared traffic, and its rates and outcomes are the same throughout a period. */
     boolean isConstantIn(Period period) {
-        for (var one : series) {
-            if (one.rate.nextStage(period.from()).isPresent()
-                    || !one.outcomes
+        for (var traffic : series) {
+            if (traffic.rate.nextStage(period.from()).isPresent()
+                    || !traffic.outcomes
                             .subMap(period.from(), false, period.until(), false)
                             .isEmpty()) {
                 return false;

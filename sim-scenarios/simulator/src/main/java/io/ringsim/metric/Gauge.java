@@ -104,13 +104,13 @@ public final class Gauge {
 
     /** Returns the samples that hold at some time in the periods, in time order. */
     private List<Sample> in(List<Period> periods) {
-        var found = new ArrayList<Sample>();
+        var selected = new ArrayList<Sample>();
         for (var period : periods) {
             int first = indexAt(period.from());
             int last = indexAt(coversIntervals ? period.until().minusNanos(1) : period.until());
-            found.addAll(samples.subList(Math.max(0, first), Math.max(first, last) + 1));
+            selected.addAll(samples.subList(Math.max(0, first), Math.max(first, last) + 1));
         }
-        return found;
+        return selected;
     }
 
     /** Sets the function that returns a peak of some periods which the samples do not have. */
@@ -146,16 +146,16 @@ public final class Gauge {
 
     /** Returns the parts of the periods in which the highest value was at least a threshold, in time order. */
     public List<Period> atLeast(double threshold, List<Period> periods) {
-        var found = new ArrayList<Period>();
+        var parts = new ArrayList<Period>();
         for (var period : periods) {
             int last = indexAt(period.until());
             for (int i = Math.max(0, indexAt(period.from())); i <= last; i++) {
                 if (samples.get(i).highest >= threshold) {
-                    found.add(heldIn(i, period));
+                    parts.add(heldIn(i, period));
                 }
             }
         }
-        return Period.union(found);
+        return Period.union(parts);
     }
 
     private Period heldIn(int index, Period period) {

@@ -29,10 +29,10 @@ public record MetricQuery(MetricTable.Row row, Metric metric, String subject, So
     private static final double TAIL_OF_MEAN = 0.05;
 
     /** Returns this query for the requests and the time that are also in the given groups. */
-    public MetricQuery in(Map<Dimension, String> more) {
-        var all = new TreeMap<>(groups);
-        all.putAll(more);
-        return new MetricQuery(row, metric, subject, all);
+    public MetricQuery in(Map<Dimension, String> extraGroups) {
+        var allGroups = new TreeMap<>(groups);
+        allGroups.putAll(extraGroups);
+        return new MetricQuery(row, metric, subject, allGroups);
     }
 
     /** Returns this query for one node. Only streams and disk space distinguish nodes. */
@@ -92,10 +92,10 @@ public record MetricQuery(MetricTable.Row row, Metric metric, String subject, So
      * the given bound has no value, and is left out if it is shorter than a second.
      */
     public Map<Phase, Reading> readPhases(double bound, Measurements run) {
-        var all = scope(run);
+        var wholeRun = scope(run);
         var readings = new EnumMap<Phase, Reading>(Phase.class);
         run.phases().forEach((phase, period) -> {
-            var scope = all.in(period, period.until());
+            var scope = wholeRun.in(period, period.until());
             if (canDecide(scope, bound)) {
                 readings.put(phase, read(scope));
             } else if (period.length().toSeconds() > 0
@@ -108,9 +108,9 @@ public record MetricQuery(MetricTable.Row row, Metric metric, String subject, So
 
     /** Passes the value in each of the {@linkplain Phase#parts parts of the phases} that can decide a bound to a consumer. */
     public void readParts(double bound, Measurements run, BiConsumer<Period, Reading> consumer) {
-        var all = scope(run).withoutEstimatedFailures();
+        var wholeRun = scope(run).withoutEstimatedFailures();
         for (var part : Phase.parts(run.changes(), run.now())) {
-            var scope = all.in(part, part.until());
+            var scope = wholeRun.in(part, part.until());
             if (canDecide(scope, bound)) {
                 consumer.accept(part, read(scope));
             }
@@ -148,16 +148,18 @@ public record MetricQuery(MetricTable.Row row, Metric metric, String subject, So
         if (datacenter == null) {
             return Duration.ZERO;
         }
-        var all = run.declared();
+        var declared = run.declared();
         for (var group : groups.entrySet()) {
-            all = group.getKey() == Dimension.DATACENTER ? all : all.in(group.getKey(), group.getValue(), run.steps());
+            declared = group.getKey() == Dimension.DATACENTER
+                    ? declared
+                    : declared.in(group.getKey(), group.getValue(), run.steps());
         }
-        var local = all.in(Dimension.DATACENTER, datacenter, List.of()).periodsOf(any -> true);
+        var local = declared.in(Dimension.DATACENTER, datacenter, List.of()).periodsOf(any -> true);
         var sinceFirst = local.stream()
                 .limit(1)
                 .map(first -> new Period(first.from(), run.now()))
                 .toList();
-        return Period.total(all.in(sinceFirst).periodsOf(any -> true)).minus(Period.total(local));
+        return Period.total(declared.in(sinceFirst).periodsOf(any -> true)).minus(Period.total(local));
     }
 
     Reading read(Scope scope) {
@@ -167,7 +169,7 @@ public record MetricQuery(MetricTable.Row row, Metric metric, String subject, So
     }
 
     private Scope scope(Measurements run) {
-        var all = row.source() == MetricTable.Source.REQUESTS ? Scope.ofClients(run) : Scope.ofRing(run);
-        return all.narrow(groups);
+        var unfiltered = row.source() == MetricTable.Source.REQUESTS ? Scope.ofClients(run) : Scope.ofRing(run);
+        return unfiltered.narrow(groups);
     }
 }

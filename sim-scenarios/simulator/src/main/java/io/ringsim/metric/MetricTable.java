@@ -171,20 +171,20 @@ public final class MetricTable {
 
     /** The subject is a node, or empty for the fullest disk. */
     private void addDisk(
-            Unit unit, String what, Function<DiskGauges, Gauge> judged, Function<DiskGauges, Gauge> worst) {
+            Unit unit, String quantity, Function<DiskGauges, Gauge> judged, Function<DiskGauges, Gauge> worst) {
         BiFunction<Scope, String, Reading> peak = (scope, node) -> scope.peak(judged.apply(scope.disks(node)));
         BiFunction<Scope, String, Reading> end = (scope, node) -> scope.end(judged.apply(scope.disks(node)));
-        rows.add(new Row(lower(PEAK_DISK, unit, "Highest " + what), GAUGES, PEAK, peak));
-        rows.add(new Row(lower("disk_used.end", unit, "Highest " + what + ", at the end"), GAUGES, NONE, end));
+        rows.add(new Row(lower(PEAK_DISK, unit, "Highest " + quantity), GAUGES, PEAK, peak));
+        rows.add(new Row(lower("disk_used.end", unit, "Highest " + quantity + ", at the end"), GAUGES, NONE, end));
         rows.add(new Row(
-                lower(WORST_DISK, unit, "Highest " + what + ", with the worst SSTable sizes"),
+                lower(WORST_DISK, unit, "Highest " + quantity + ", with the worst SSTable sizes"),
                 GAUGES,
                 PEAK,
                 (scope, node) -> scope.peak(worst.apply(scope.disks(node)))));
         rows.add(new Row(
-                lower("node.NODE.disk_used.peak", unit, "Highest " + what + " on NODE"), Source.NODES, PEAK, peak));
-        rows.add(
-                new Row(lower("node.NODE.disk_used.end", unit, "Final " + what + " on NODE"), Source.NODES, NONE, end));
+                lower("node.NODE.disk_used.peak", unit, "Highest " + quantity + " on NODE"), Source.NODES, PEAK, peak));
+        rows.add(new Row(
+                lower("node.NODE.disk_used.end", unit, "Final " + quantity + " on NODE"), Source.NODES, NONE, end));
     }
 
     private void addClients() {
@@ -217,13 +217,13 @@ public final class MetricTable {
                 PERCENT,
                 "Share of stale reads",
                 NONE,
-                scope -> scope.ofStaleness(all -> 100.0 * all.stale() / all.reads()));
+                scope -> scope.ofStaleness(staleness -> 100.0 * staleness.stale() / staleness.reads()));
         addClient(
                 STALE_AGE,
                 SECONDS,
                 "Highest age of a write that a read missed",
                 PEAK,
-                scope -> scope.ofStaleness(all -> all.oldest().toNanos() / 1e9));
+                scope -> scope.ofStaleness(staleness -> staleness.oldest().toNanos() / 1e9));
     }
 
     private void addClient(
@@ -245,12 +245,13 @@ public final class MetricTable {
             var name = resource == NodeResource.DISK
                     ? "disk_busy"
                     : resource.name().toLowerCase(Locale.ROOT);
-            var what = resource.label() + " utilization";
-            var peak = lower(name + ".peak", PERCENT, "Highest " + what + " of a node");
+            var quantity = resource.label() + " utilization";
+            var peak = lower(name + ".peak", PERCENT, "Highest " + quantity + " of a node");
             add(peak, GAUGES, PEAK, scope -> scope.peak(scope.gauges().of(resource)));
-            var mean = lower(name + ".mean", PERCENT, "Mean " + what + " of all nodes");
+            var mean = lower(name + ".mean", PERCENT, "Mean " + quantity + " of all nodes");
             add(mean, GAUGES, NONE, scope -> scope.mean(scope.gauges().of(resource)));
-            var saturated = lower(name + ".saturated", SECONDS, "Time with a " + what + " of at least 98% on any node");
+            var saturated =
+                    lower(name + ".saturated", SECONDS, "Time with a " + quantity + " of at least 98% on any node");
             add(
                     saturated,
                     GAUGES,
@@ -276,10 +277,10 @@ public final class MetricTable {
         rows.add(new Row(metric, Source.SESSIONS, TOTAL, (scope, node) -> scope.ofSessions(node, bytes)));
     }
 
-    private void addLevel(String name, Unit unit, String what, Function<Gauges, Gauge> gauge) {
-        var peak = lower(name + ".peak", unit, "Highest " + what);
+    private void addLevel(String name, Unit unit, String quantity, Function<Gauges, Gauge> gauge) {
+        var peak = lower(name + ".peak", unit, "Highest " + quantity);
         add(peak, GAUGES, PEAK, scope -> scope.peak(gauge.apply(scope.gauges())));
-        var end = lower(name + ".end", unit, "Highest " + what + ", at the end");
+        var end = lower(name + ".end", unit, "Highest " + quantity + ", at the end");
         add(end, GAUGES, NONE, scope -> scope.end(gauge.apply(scope.gauges())));
     }
 
@@ -365,18 +366,18 @@ public final class MetricTable {
      * The name of a gauge, such as {@code cpu}, stands for its peak. Any subject and any group is accepted.
      */
     public List<MetricQuery> find(String name) {
-        var found = named(name);
+        var matches = named(name);
         for (var unit : Unit.values()) {
-            if (found.isEmpty() && name.endsWith(unit.suffix)) {
-                found = named(name.substring(0, name.length() - unit.suffix.length()));
-                found.removeIf(query -> query.metric().unit() != unit);
+            if (matches.isEmpty() && name.endsWith(unit.suffix)) {
+                matches = named(name.substring(0, name.length() - unit.suffix.length()));
+                matches.removeIf(query -> query.metric().unit() != unit);
             }
         }
-        if (found.isEmpty()) {
-            found = named(name + ".peak");
-            found.removeIf(query -> query.row().growth != Growth.PEAK);
+        if (matches.isEmpty()) {
+            matches = named(name + ".peak");
+            matches.removeIf(query -> query.row().growth != PEAK);
         }
-        return found;
+        return matches;
     }
 
     /** Returns the metric with a {@link Metric#column}; empty for one that another version of RingSim has written. */
@@ -388,20 +389,20 @@ public final class MetricTable {
     }
 
     private List<MetricQuery> named(String name) {
-        var found = new ArrayList<MetricQuery>();
+        var matches = new ArrayList<MetricQuery>();
         var group = OF_GROUP.matcher(name);
         if (group.matches()) {
             var by = Dimension.valueOf(group.group(1).toUpperCase(Locale.ROOT));
-            named(CLIENTS + group.group(3)).forEach(plain -> found.add(query(plain.row(), by, group.group(2))));
-            return found;
+            named(CLIENTS + group.group(3)).forEach(plain -> matches.add(query(plain.row(), by, group.group(2))));
+            return matches;
         }
         for (var row : rows) {
             // An earlier row with a fixed name hides a later one with a placeholder.
-            if (found.isEmpty() || row.source.placeholder.isEmpty() || row.source == Source.NODES) {
-                subjectIn(name, row).ifPresent(subject -> found.add(query(row, subject)));
+            if (matches.isEmpty() || row.source.placeholder.isEmpty() || row.source == Source.NODES) {
+                subjectIn(name, row).ifPresent(subject -> matches.add(query(row, subject)));
             }
         }
-        return found;
+        return matches;
     }
 
     /** Returns what stands for the row's placeholder in a name, or empty if the name is of another row. */
@@ -474,14 +475,14 @@ public final class MetricTable {
         }
         var similar = new ArrayList<String>();
         Suggestion.closest(name, names).ifPresent(similar::add);
-        for (var known : names) {
-            var family = known.substring(0, Math.max(0, known.lastIndexOf('.')));
+        for (var candidate : names) {
+            var family = candidate.substring(0, Math.max(0, candidate.lastIndexOf('.')));
             boolean isOfFamily = name.startsWith(family + ".")
                     || Suggestion.closest(name, List.of(family)).isPresent();
-            boolean isRelated =
-                    (known.endsWith("." + name) && !known.startsWith("node.")) || (!family.isEmpty() && isOfFamily);
-            if (isRelated && !OF_GROUP.matcher(known).matches() && !similar.contains(known)) {
-                similar.add(known);
+            boolean isRelated = (candidate.endsWith("." + name) && !candidate.startsWith("node."))
+                    || (!family.isEmpty() && isOfFamily);
+            if (isRelated && !OF_GROUP.matcher(candidate).matches() && !similar.contains(candidate)) {
+                similar.add(candidate);
             }
         }
         if (similar.isEmpty()) {
@@ -518,20 +519,19 @@ public final class MetricTable {
     }
 
     private List<MetricQuery> queries(Subjects subjects) {
-        var all = new ArrayList<MetricQuery>();
+        var queries = new ArrayList<MetricQuery>();
         for (var row : rows) {
             var names =
                     row.source.placeholder.isEmpty() ? List.of("") : subjects.names.getOrDefault(row.source, List.of());
-            names.forEach(name -> all.add(query(row, RequestGroup.word(name))));
+            names.forEach(name -> queries.add(query(row, RequestGroup.word(name))));
         }
-        var ofClients =
-                rows.stream().filter(row -> row.source == Source.REQUESTS).toList();
+        var ofClients = rows.stream().filter(row -> row.source == REQUESTS).toList();
         subjects.groups.forEach((by, names) -> {
             for (var name : names) {
-                ofClients.forEach(row -> all.add(query(row, by, RequestGroup.word(name))));
+                ofClients.forEach(row -> queries.add(query(row, by, RequestGroup.word(name))));
             }
         });
-        return all;
+        return queries;
     }
 
     /** Returns the value of each metric that has one, in the order of reports. A group without requests has none. */
@@ -545,7 +545,7 @@ public final class MetricTable {
             subjects.names.remove(Source.NODES);
         }
         for (var query : queries(subjects)) {
-            boolean isOfClients = query.row().source == Source.REQUESTS;
+            boolean isOfClients = query.row().source == REQUESTS;
             var scope = isOfClients ? scopes.computeIfAbsent(query.groups(), clients::narrow) : ring;
             var reading = query.read(scope);
             if (reading.hasValue() && (!isOfClients || scope.requestCount().value() > 0)) {

@@ -31,10 +31,10 @@ public record Period(Duration from, Duration until) {
     }
 
     /** Returns the time that both lists cover. */
-    public static List<Period> intersect(List<Period> some, List<Period> others) {
+    public static List<Period> intersect(List<Period> periods, List<Period> others) {
         var common = new ArrayList<Period>();
-        for (var one : some) {
-            others.forEach(other -> common.add(one.intersect(other)));
+        for (var period : periods) {
+            others.forEach(other -> common.add(period.intersect(other)));
         }
         common.removeIf(period -> period.length().isNegative());
         return common;

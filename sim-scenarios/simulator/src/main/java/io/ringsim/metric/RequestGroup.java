@@ -207,15 +207,15 @@ public record RequestGroup(Dimension by, String name, RequestStats stats, List<O
                     + seconds(longest.until())
                     + (outages.size() == 1 ? "" : " (the longest of " + outages.size() + " outages)");
         }
-        var own = requests.stream().filter(by.select(name, List.of())).toList();
-        var failed = own.stream()
+        var groupRequests = requests.stream().filter(by.select(name, List.of())).toList();
+        var failed = groupRequests.stream()
                 .filter(request -> !request.isSuccess())
                 .map(MeasuredRequest::arrival)
                 .toList();
         var from = Collections.min(failed);
         var until = Collections.max(failed);
         long meanwhile = MeasuredRequest.count(
-                own,
+                groupRequests,
                 request -> request.arrival().compareTo(from) >= 0
                         && request.arrival().compareTo(until) <= 0);
         return label() + " failed intermittently for " + seconds(until.minus(from)) + ", from " + seconds(from) + " to "

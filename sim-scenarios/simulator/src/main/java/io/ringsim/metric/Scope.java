@@ -49,10 +49,10 @@ final class Scope {
 
     /** Returns all requests, and the time from the first arrival to the last. */
     static Scope ofClients(Measurements run) {
-        var all = new ArrayList<MeasuredRequest>();
-        run.requests().forEach(all::addAll);
-        all.sort(Comparator.comparing(MeasuredRequest::arrival));
-        return new Scope(run, activeTime(run, all, run.declared()), all, run.declared());
+        var requests = new ArrayList<MeasuredRequest>();
+        run.requests().forEach(requests::addAll);
+        requests.sort(Comparator.comparing(MeasuredRequest::arrival));
+        return new Scope(run, activeTime(run, requests, run.declared()), requests, run.declared());
     }
 
     private static List<Period> activeTime(Measurements run, List<MeasuredRequest> sent, DeclaredRequests declared) {
@@ -159,8 +159,8 @@ final class Scope {
         return periods.stream().mapToDouble(Period::seconds).sum();
     }
 
-    private double secondsOutsideExtension(List<Period> some) {
-        return seconds(some) - seconds(Period.intersect(some, run.extension()));
+    private double secondsOutsideExtension(List<Period> intervals) {
+        return seconds(intervals) - seconds(Period.intersect(intervals, run.extension()));
     }
 
     Reading length() {
@@ -189,10 +189,11 @@ final class Scope {
         return meanDuration(named, "the step " + label + " has not run");
     }
 
-    private Reading meanDuration(List<Period> all, String otherwise) {
-        var ended = all.stream().filter(period -> contains(period.until())).toList();
+    private Reading meanDuration(List<Period> intervals, String otherwise) {
+        var ended =
+                intervals.stream().filter(period -> contains(period.until())).toList();
         if (ended.isEmpty()) {
-            return Reading.none(otherwise + (all.isEmpty() ? "" : " in that time"));
+            return Reading.none(otherwise + (intervals.isEmpty() ? "" : " in that time"));
         }
         return Reading.of(
                 secondsOutsideExtension(ended) / ended.size(),
@@ -206,8 +207,8 @@ final class Scope {
         if (busy.isEmpty()) {
             return Reading.none("no operation has run");
         }
-        var all = new Period(busy.get(0).from(), busy.get(busy.size() - 1).until());
-        return Reading.of(seconds(Period.intersect(periods, List.of(all))));
+        var span = new Period(busy.get(0).from(), busy.get(busy.size() - 1).until());
+        return Reading.of(seconds(Period.intersect(periods, List.of(span))));
     }
 
     /**
@@ -259,20 +260,21 @@ final class Scope {
         return reading(gauge.end(periods), gauge.emptyReason, false);
     }
 
-    private Reading reading(Optional<Gauge.Sample> found, String otherwise, boolean hasTime) {
-        if (found.isEmpty()) {
+    private Reading reading(Optional<Gauge.Sample> candidate, String otherwise, boolean hasTime) {
+        if (candidate.isEmpty()) {
             return Reading.none(otherwise);
         }
-        var sample = found.get();
+        var sample = candidate.get();
         var start = periods.get(0).from();
         var at = sample.at().compareTo(start) < 0 ? start : sample.at();
         var place = sample.node().map(node -> "on " + node).orElse("");
-        return hasTime && sample.highest() > 0
-                ? new Reading(
-                        sample.highest(),
-                        (place + " at " + Amounts.duration(at)).strip(),
-                        Optional.of(Collections.min(List.of(at, run.now()))))
-                : Reading.of(sample.highest(), sample.highest() > 0 ? place : "");
+        if (hasTime && sample.highest() > 0) {
+            return new Reading(
+                    sample.highest(),
+                    (place + " at " + Amounts.duration(at)).strip(),
+                    Optional.of(Collections.min(List.of(at, run.now()))));
+        }
+        return Reading.of(sample.highest(), sample.highest() > 0 ? place : "");
     }
 
     Reading mean(Gauge gauge) {
@@ -323,18 +325,18 @@ final class Scope {
 
     Reading latency(Function<RequestStats, Duration> statistic) {
         return ofRequests(
-                all -> statistic.apply(all).toNanos() / 1e6,
-                all -> declared.series().isEmpty() ? "over " + requests(all) : "");
+                stats -> statistic.apply(stats).toNanos() / 1e6,
+                stats -> declared.series().isEmpty() ? "over " + requests(stats) : "");
     }
 
     Reading failed() {
-        return ofRequests(RequestStats::failed, all -> "of " + requests(all));
+        return ofRequests(RequestStats::failed, stats -> "of " + requests(stats));
     }
 
     Reading ofErrorRate(DoubleUnaryOperator conversion) {
         return ofRequests(
-                all -> conversion.applyAsDouble(all.errorRate()),
-                all -> "with " + Amounts.count(all.failed()) + " of " + requests(all) + " failed");
+                stats -> conversion.applyAsDouble(stats.errorRate()),
+                stats -> "with " + Amounts.count(stats.failed()) + " of " + requests(stats) + " failed");
     }
 
     private static String requests(RequestStats stats) {

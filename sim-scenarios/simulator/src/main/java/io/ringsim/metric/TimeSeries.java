@@ -33,11 +33,11 @@ public record TimeSeries(Duration window, Map<String, List<Double>> values, List
     /** Returns the series of some metrics, which must select the same groups. */
     public static TimeSeries of(List<MetricQuery> queries, Duration window, Measurements run) {
         var values = new LinkedHashMap<String, List<Double>>();
-        var all = Scope.ofClients(run).narrow(queries.get(0).groups());
+        var wholeRun = Scope.ofClients(run).narrow(queries.get(0).groups());
         for (var start = Duration.ZERO; start.compareTo(run.now()) < 0; start = start.plus(window)) {
             var period =
                     new Period(start, start.plus(window)).intersect(run.whole().get(0));
-            var scope = all.in(period, start.plus(window));
+            var scope = wholeRun.in(period, start.plus(window));
             for (var query : queries) {
                 values.computeIfAbsent(query.metric().column(), any -> new ArrayList<>())
                         .add(query.read(scope).value());

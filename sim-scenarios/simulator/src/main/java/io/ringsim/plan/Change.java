@@ -67,16 +67,16 @@ public record Change(String name, Kind kind, Scenario scenario, int first, int c
 
     /** Returns an operation that takes the place of its step in the timeline or, without such a step, starts now. */
     public static Change operation(Scenario base, OperatorAction action) {
-        var own = base.step(action.name(), action.node());
-        if (own.isPresent() && !own.get().start().equals(BEGINNING)) {
+        var existingStep = base.step(action.name(), action.node());
+        if (existingStep.isPresent() && !existingStep.get().start().equals(BEGINNING)) {
             var steps = new ArrayList<>(base.timeline());
-            int index = steps.indexOf(own.get());
-            steps.set(index, own.get().with(action));
+            int index = steps.indexOf(existingStep.get());
+            steps.set(index, existingStep.get().with(action));
             return new Change(action.name(), Kind.OPERATION, base.withTimeline(steps), index);
         }
         var steps = new ArrayList<>(present(base).timeline());
         steps.removeIf(step -> OperatorAction.matches(step, action.name(), action.node()));
-        steps.add(new Step(new Step.At(own.isPresent() ? PAUSE : PAUSE.plusSeconds(10)), action));
+        steps.add(new Step(new Step.At(existingStep.isPresent() ? PAUSE : PAUSE.plusSeconds(10)), action));
         return new Change(action.name(), Kind.OPERATION, withOnly(base, steps), steps.size() - 1);
     }
 
@@ -118,15 +118,15 @@ public record Change(String name, Kind kind, Scenario scenario, int first, int c
     /** Returns a scenario whose model no longer names the nodes that only the omitted steps add. */
     private static Scenario withFewerSteps(Scenario base, List<Step> steps) {
         var fewer = base.withTimeline(steps);
-        var gone = new TreeSet<>(base.nodes());
-        fewer.nodes().forEach(gone::remove);
+        var removedNodes = new TreeSet<>(base.nodes());
+        fewer.nodes().forEach(removedNodes::remove);
         var disk = base.model().disk();
         var capacities = new TreeMap<>(disk.capacities());
-        capacities.keySet().removeAll(gone);
+        capacities.keySet().removeAll(removedNodes);
         var overrides = new ArrayList<ModelOverride>();
         for (var override : base.model().overrides()) {
             var targets = new ArrayList<>(override.targets());
-            gone.forEach(node -> targets.remove(node.value()));
+            removedNodes.forEach(node -> targets.remove(node.value()));
             if (!targets.isEmpty()) {
                 overrides.add(new ModelOverride(targets, override.isLink(), override.change()));
             }
@@ -250,19 +250,19 @@ public record Change(String name, Kind kind, Scenario scenario, int first, int c
         var datacenters = new LinkedHashMap<String, RingSpec.Datacenter>();
         scenario.ring().datacenters().forEach(dc -> datacenters.put(dc.name(), dc));
         for (var place : scenario.locations().values()) {
-            var known = datacenters.get(place.datacenter());
-            var racks = new LinkedHashSet<>(known == null ? List.<String>of() : known.racks());
+            var existing = datacenters.get(place.datacenter());
+            var racks = new LinkedHashSet<>(existing == null ? List.<String>of() : existing.racks());
             racks.add(place.rack());
             datacenters.put(
                     place.datacenter(),
-                    known == null
+                    existing == null
                             ? new RingSpec.Datacenter(
                                     place.datacenter(),
                                     List.copyOf(racks),
                                     scenario.ring().datacenters().get(0).numTokens(),
                                     List.of())
                             : new RingSpec.Datacenter(
-                                    known.name(), List.copyOf(racks), known.numTokens(), known.nodes()));
+                                    existing.name(), List.copyOf(racks), existing.numTokens(), existing.nodes()));
         }
         return scenario.ring().withDatacenters(List.copyOf(datacenters.values()));
     }

@@ -77,14 +77,14 @@ public record Forecast(
             double sum = steps.stream()
                     .mapToDouble(step -> step.duration().toMillis())
                     .sum();
-            var all = new ArrayList<>(varied);
+            var durations = new ArrayList<>(varied);
             for (var cost : RewriteCost.values()) {
                 long delay = steps.stream()
                         .mapToLong(step -> step.delayAt(cost).toMillis())
                         .sum();
-                all.add(likely.plusMillis((long) (delay * (likely.toMillis() / Math.max(1, sum)))));
+                durations.add(likely.plusMillis((long) (delay * (likely.toMillis() / Math.max(1, sum)))));
             }
-            return new Durations(Collections.min(all), likely, Collections.max(all));
+            return new Durations(Collections.min(durations), likely, Collections.max(durations));
         }
     }
 
@@ -268,9 +268,9 @@ public record Forecast(
                                         + varied.failures().get(0));
             }
         }
-        samples.filter(all -> all.failing > 0 && all.failing < all.count)
-                .ifPresent(all -> warnings.add(
-                        "the outcome depends on the tokens: " + all.failing + " of " + all.count + " samples fail"));
+        samples.filter(spread -> spread.failing > 0 && spread.failing < spread.count)
+                .ifPresent(spread -> warnings.add("the outcome depends on the tokens: " + spread.failing + " of "
+                        + spread.count + " samples fail"));
         return warnings;
     }
 
@@ -393,10 +393,12 @@ public record Forecast(
     }
 
     /** Returns the first items of a list, followed by the number of the others if there are any. */
-    public static List<String> abridged(List<String> all) {
-        return all.size() <= MAX_ITEMS
-                ? all
-                : Stream.concat(all.stream().limit(MAX_ITEMS), Stream.of("and " + (all.size() - MAX_ITEMS) + " more"))
+    public static List<String> abridged(List<String> items) {
+        return items.size() <= MAX_ITEMS
+                ? items
+                : Stream.concat(
+                                items.stream().limit(MAX_ITEMS),
+                                Stream.of("and " + (items.size() - MAX_ITEMS) + " more"))
                         .toList();
     }
 }

@@ -129,8 +129,8 @@ public final class ImportedTables {
         for (var table : group) {
             table.exceptions().forEach((node, load) -> loads.merge(node, load, Long::sum));
             table.filesOfNodes()
-                    .forEach((node, known) ->
-                            files.merge(node, known.withSSTables(List.of()), ImportedTables::sumOfSnapshots));
+                    .forEach((node, nodeFiles) ->
+                            files.merge(node, nodeFiles.withSSTables(List.of()), ImportedTables::sumOfSnapshots));
             double size = table.dataPerNode() + 1.0;
             bytes += size;
             largest = Math.max(largest, size);

@@ -129,11 +129,8 @@ public final class Imports {
     /** Returns a scenario with {@code count} identically configured nodes. The first has the initial tokens, if there are any. */
     public static Scenario scenario(
             String name, Profile profile, NodeConfig config, Partitioner partitioner, List<Token> initial, int count) {
-        int numTokens = config.numTokens()
-                .orElse(
-                        !initial.isEmpty()
-                                ? initial.size()
-                                : profile == Profile.V2_1 || profile == Profile.V3_11 ? 1 : profile.numTokens());
+        int defaultTokens = profile == Profile.V2_1 || profile == Profile.V3_11 ? 1 : profile.numTokens();
+        int numTokens = config.numTokens().orElse(initial.isEmpty() ? defaultTokens : initial.size());
         var nodes = new ArrayList<RingSpec.Node>();
         for (int i = 1; i <= count; i++) {
             var tokens = i == 1 ? initial : List.<Token>of();
@@ -199,14 +196,15 @@ public final class Imports {
                     Replications.checked(keyspace.strategy(), options, List.of(DATACENTER)),
                     tables(keyspace.tables()));
         } catch (IllegalArgumentException invalid) {
-            throw BadInputException.in("keyspace " + keyspace.name(), String.valueOf(invalid.getMessage()), "");
+            throw BadInputException.in(
+                    "keyspace " + keyspace.name(), String.valueOf(invalid.getMessage()), "", invalid);
         }
     }
 
     private static List<KeyspaceSpec.Table> tables(List<String> names) {
-        var all = names.isEmpty() ? List.of(TABLE) : names;
-        long bytes = DEFAULT_KEYSPACE_BYTES / all.size();
-        return all.stream()
+        var tableNames = names.isEmpty() ? List.of(TABLE) : names;
+        long bytes = DEFAULT_KEYSPACE_BYTES / tableNames.size();
+        return tableNames.stream()
                 .map(name -> new KeyspaceSpec.Table(name, bytes, new TreeMap<>()))
                 .toList();
     }
@@ -218,6 +216,7 @@ public final class Imports {
         boolean setsAllocator = config.hasRandomTokens()
                 || allocationKeyspace.isPresent()
                 || topology.allocationFactor().isPresent();
+        var allocationFactor = allocationKeyspace.isPresent() ? OptionalInt.empty() : topology.allocationFactor();
         return new Model(
                 tuning(config, profile, reportedSeparately -> {}),
                 model.gossipInterval(),
@@ -226,14 +225,7 @@ public final class Imports {
                 model.disk(),
                 model.costs(),
                 config.gcGrace().orElse(model.gcGrace()),
-                setsAllocator
-                        ? model.plugins()
-                                .allocatingFor(
-                                        allocationKeyspace.isPresent()
-                                                ? OptionalInt.empty()
-                                                : topology.allocationFactor(),
-                                        allocationKeyspace)
-                        : model.plugins(),
+                setsAllocator ? model.plugins().allocatingFor(allocationFactor, allocationKeyspace) : model.plugins(),
                 model.overrides(),
                 model.scheduling(),
                 model.shortcuts());

@@ -253,14 +253,14 @@ final class PlanRecorder implements RunListener, NetworkObserver {
                                 * sizes.getOrDefault(transfer.keyspace(), 0.0)
                                 / widths.getOrDefault(transfer.keyspace(), 1.0))
                 .toArray();
-        double all = Arrays.stream(weights).sum();
+        double totalWeight = Arrays.stream(weights).sum();
         var ranges = new ArrayList<Plan.RangePlan>();
         double weight = 0;
         long assigned = 0;
         for (int i = 0; i < weights.length; i++) {
             var transfer = totals.transfers.get(i);
             weight += weights[i];
-            long bytes = Math.round(totals.bytes * (weight / all)) - assigned;
+            long bytes = Math.round(totals.bytes * (weight / totalWeight)) - assigned;
             assigned += bytes;
             ranges.add(
                     new Plan.RangePlan(transfer.keyspace(), transfer.range(), transfer.from(), transfer.to(), bytes));

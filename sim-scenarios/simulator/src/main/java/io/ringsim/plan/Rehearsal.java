@@ -72,9 +72,9 @@ public record Rehearsal(Change change, RunResult result, List<Plan> steps, List<
      * @throws CancellationException if the run is interrupted
      * @throws BadInputException if no operation starts, or the reported run reaches a limit; in another run, its step fails
      */
-    static Rehearsal of(Change given, boolean cleansUp, Runner runner, String purpose, boolean isReported) {
-        var recorder = new PlanRecorder(given, cleansUp);
-        var result = runner.run(given.scenario(), recorder, purpose, isReported);
+    static Rehearsal of(Change requested, boolean cleansUp, Runner runner, String purpose, boolean isReported) {
+        var recorder = new PlanRecorder(requested, cleansUp);
+        var result = runner.run(requested.scenario(), recorder, purpose, isReported);
         if (isReported && result.endedBy(EarlyEnd.Kind.LIMIT)) {
             throw BadInputException.in(
                     "plan",
@@ -96,23 +96,23 @@ public record Rehearsal(Change change, RunResult result, List<Plan> steps, List<
                     "plan", "no operation has started: " + result.summary(), "ringsim run shows the timeline");
         }
         // An operation that never starts is explained by the steps before it.
-        var own = steps.stream()
+        var subjectPlans = steps.stream()
                 .filter(plan -> plan.facts().step().filter(change::isSubject).isPresent())
                 .toList();
-        return new Rehearsal(change, result, own.isEmpty() ? steps : own, cleanup);
+        return new Rehearsal(change, result, subjectPlans.isEmpty() ? steps : subjectPlans, cleanup);
     }
 
     /** Returns the steps that do not work, or else any other failure of the run, such as a disk that writes have filled. */
     List<Failure> failures() {
         // The cleanups of a sequence are part of the change, and not only advice.
-        var own = new ArrayList<>(steps);
+        var plans = new ArrayList<>(steps);
         if (change.kind() == Change.Kind.SEQUENCE) {
-            own.addAll(cleanup);
+            plans.addAll(cleanup);
         }
         var failures = new ArrayList<Failure>();
         var lacking = withoutData();
         var withOldCopies = new TreeSet<NodeId>();
-        for (var step : own) {
+        for (var step : plans) {
             boolean leavesGap = !lacking.isEmpty()
                     && step.operation().has(Effect.SKIPS_STREAMING)
                     && !Collections.disjoint(lacking, step.after().losersIn(step.before()));
@@ -137,9 +137,9 @@ public record Rehearsal(Change change, RunResult result, List<Plan> steps, List<
         // The steps after the one operation do not matter, and never start if it hangs.
         boolean hasSubjectRun = last().facts().step().filter(change::isSubject).isPresent();
         var other = Stream.concat(result.failure().stream(), findings().stream())
-                .filter(found -> !REPORTED.contains(found.kind()))
-                .filter(found -> found.kind() != ViolationKind.DISK_MAY_FILL || cleanup.isEmpty())
-                .filter(found -> found.kind() != ViolationKind.STEP_NOT_TRIGGERED || !hasSubjectRun)
+                .filter(violation -> !REPORTED.contains(violation.kind()))
+                .filter(violation -> violation.kind() != ViolationKind.DISK_MAY_FILL || cleanup.isEmpty())
+                .filter(violation -> violation.kind() != ViolationKind.STEP_NOT_TRIGGERED || !hasSubjectRun)
                 .findFirst();
         if (failures.isEmpty() && other.isPresent()) {
             failures.add(new Failure(

@@ -24,6 +24,7 @@ import io.ringsim.operation.Request;
 import io.ringsim.operation.UnsafeRecover;
 import io.ringsim.report.Markup;
 import io.ringsim.ring.CassandraTokenAllocator;
+import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
@@ -450,15 +451,7 @@ public final class Runbook {
                 if (ring.imported().isPresent() && keyspace.name().equals(ImportedCluster.DEFAULT_KEYSPACE)) {
                     statements.add("# for each of your keyspaces, in place of " + keyspace.name());
                 }
-                var cql = new StringBuilder(
-                        "ALTER KEYSPACE " + CqlName.quoted(keyspace.name()) + " WITH replication = {'class': "
-                                + stringLiteral(keyspace.replication().name()));
-                for (var option : keyspace.replication().options().entrySet()) {
-                    String value = option.getValue();
-                    cql.append(", " + stringLiteral(option.getKey()) + ": "
-                            + (value.matches("\\d+") ? value : stringLiteral(value)));
-                }
-                statements.add("cqlsh -e " + quoted(cql + "}"));
+                statements.add("cqlsh -e " + quoted(alterStatement(keyspace)));
             }
         }
         add(alter.node(), "nodetool describecluster shows one schema version", statements);
@@ -473,6 +466,18 @@ public final class Runbook {
                     List.of(fullRepair() + " system_auth    # at once: logins can fail until it has run"),
                     RETURNS));
         }
+    }
+
+    private static String alterStatement(Keyspace keyspace) {
+        var cql =
+                new StringBuilder("ALTER KEYSPACE " + CqlName.quoted(keyspace.name()) + " WITH replication = {'class': "
+                        + stringLiteral(keyspace.replication().name()));
+        for (var option : keyspace.replication().options().entrySet()) {
+            String value = option.getValue();
+            cql.append(", " + stringLiteral(option.getKey()) + ": "
+                    + (value.matches("\\d+") ? value : stringLiteral(value)));
+        }
+        return cql + "}";
     }
 
     private String command(Request request, Step.Action action) {

@@ -98,8 +98,8 @@ public final class Sequences {
         // fail.
         for (String keyspace : system) {
             if (topology.keyspaces().stream()
-                    .noneMatch(known ->
-                            known.name().equals(keyspace) && Replications.isPerDatacenter(known.replication()))) {
+                    .noneMatch(existing ->
+                            existing.name().equals(keyspace) && Replications.isPerDatacenter(existing.replication()))) {
                 topology.ring()
                         .datacenters()
                         .forEach(old -> steps.add(alter(

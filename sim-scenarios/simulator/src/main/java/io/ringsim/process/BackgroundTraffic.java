@@ -104,8 +104,8 @@ public final class BackgroundTraffic implements NetworkObserver {
         Compacting next(double nextLimit, double nextRate, double backlog) {
             boolean hasChanged = Math.abs(nextRate - rate) > 0.1 * nextRate;
             boolean isDraining = backlog > 0 && nextLimit > 0;
-            return new Compacting(
-                    nextLimit, nextRate, hasChanged ? 0 : isDraining ? backlog / nextLimit : Double.MAX_VALUE);
+            double drainSeconds = isDraining ? backlog / nextLimit : Double.MAX_VALUE;
+            return new Compacting(nextLimit, nextRate, hasChanged ? 0 : drainSeconds);
         }
     }
 
@@ -567,8 +567,8 @@ public final class BackgroundTraffic implements NetworkObserver {
 
     private boolean hasCurrentShares(Duration time) {
         for (var table : tables) {
-            var known = shares.get(table.id());
-            if (known == null || !known.isCurrent(table.traffic(), time)) {
+            var cached = shares.get(table.id());
+            if (cached == null || !cached.isCurrent(table.traffic(), time)) {
                 return false;
             }
         }
@@ -644,7 +644,7 @@ public final class BackgroundTraffic implements NetworkObserver {
                     .keyspace();
             var placement = new TrafficRouter.Placement(topology.view(), keyspace, topology.slow());
             var router = routerOf(table.id())
-                    .filter(known -> known.placement().equals(placement))
+                    .filter(cached -> cached.placement().equals(placement))
                     .orElseGet(
                             () -> new TrafficRouter(placement, table.traffic().level(), settings));
             routers.put(table.id(), router);

@@ -689,8 +689,8 @@ public final class RunningNode implements NodeInspector {
     }
 
     /** Records the tokens that the node owns or will bootstrap with. */
-    public void setTokens(List<Token> own) {
-        tokens = List.copyOf(own);
+    public void setTokens(List<Token> newTokens) {
+        tokens = List.copyOf(newTokens);
     }
 
     /** {@return whether the node's attempt to join has ended, and no peer sees its tokens any more} */

@@ -310,18 +310,19 @@ public final class RunningRing implements RingInspector, AutoCloseable {
     }
 
     RunningNode enter(NodeId id, Location location, List<Token> tokens, NodeDisk disk) {
-        var own = settingsOf(id, location);
+        var nodeSettings = settingsOf(id, location);
         var cpu = new NodeCpu(
-                own.costs(),
-                requestTimes.computeIfAbsent(own.costs().request(), LatencySampler::of),
+                nodeSettings.costs(),
+                requestTimes.computeIfAbsent(nodeSettings.costs().request(), LatencySampler::of),
                 simulation.clock(),
                 simulation.randomness().fork("cpu of " + id),
                 stream -> streamCost(stream.peer(), id, stream.table()));
-        var node = new RunningNode(this, id, location, tokens, disk, cpu, own);
+        var node = new RunningNode(this, id, location, tokens, disk, cpu, nodeSettings);
         nodes.put(id, node);
         processes.put(id.value(), id); // the name of its actor on a host
         network.place(id, location);
-        network.setBandwidth(id, own.network().egress(), own.network().ingress());
+        network.setBandwidth(
+                id, nodeSettings.network().egress(), nodeSettings.network().ingress());
         onEntered.accept(node);
         return node;
     }

@@ -15,7 +15,8 @@ public final class SetAsideHistory {
     private final List<Entry> entries = new ArrayList<>();
 
     void add(Duration time, Maintenance.SetAside command) {
-        command.ranges().forEach(each -> entries.add(new Entry(time, each.keyspace(), Coverage.of(each.ranges()))));
+        command.ranges()
+                .forEach(setAside -> entries.add(new Entry(time, setAside.keyspace(), Coverage.of(setAside.ranges()))));
     }
 
     /** Returns whether the store began to set the token aside at or after a time. */

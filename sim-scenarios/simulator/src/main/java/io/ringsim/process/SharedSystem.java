@@ -112,8 +112,8 @@ final class SharedSystem implements Deployment, Subsystems {
             disks.put(member.node(), disk);
             peers.add(design.endpoint(member, generation, disk.bytes()));
         }
-        var known = List.copyOf(peers);
-        memberships.preload(known);
+        var knownPeers = List.copyOf(peers);
+        memberships.preload(knownPeers);
         if (memberships instanceof Gossip gossip && ring.uses(Shortcut.SKIP_QUIET_GOSSIP)) {
             gossip.skipQuietRoundsAfter(SteadyState.isLongRun(ring.design()) ? Duration.ZERO : SteadyState.SHORT_RUN);
         }
@@ -126,13 +126,13 @@ final class SharedSystem implements Deployment, Subsystems {
         var metadata = SavedMetadata.founding(
                 new Founding("simulated", founders),
                 settingsOf(first.node(), first.location()).configuredSchema(),
-                known);
+                knownPeers);
         for (var member : design.members()) {
             var node = ring.enter(
                     member.node(), member.location(), member.tokens(), requireNonNull(disks.get(member.node())));
             node.disk()
-                    .writeRecord(
-                            new NodeRecord(0, member.tokens(), NodeRecord.Stage.COMPLETED, List.of(), known, metadata));
+                    .writeRecord(new NodeRecord(
+                            0, member.tokens(), NodeRecord.Stage.COMPLETED, List.of(), knownPeers, metadata));
             ring.start(node);
             ring.onMemberStarted();
         }

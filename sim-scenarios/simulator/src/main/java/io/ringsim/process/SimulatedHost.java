@@ -422,8 +422,9 @@ public final class SimulatedHost implements HostDisks {
         }
 
         @Override
-        public Behavior<Node.Command> node(NodeSettings own, Subsystems subsystems, ActorRef<Node.Event> watcher) {
-            var node = ring.node(own.node());
+        public Behavior<Node.Command> node(
+                NodeSettings nodeSettings, Subsystems subsystems, ActorRef<Node.Event> watcher) {
+            var node = ring.node(nodeSettings.node());
             return Behaviors.setup(context -> {
                 actors.put(node.id(), context.getSelf());
                 if (!early.containsKey(node.id())) {
@@ -437,8 +438,8 @@ public final class SimulatedHost implements HostDisks {
                                             .filter(watch -> !waiting.contains(watch)))
                             .forEach(context.getSelf()::tell);
                 }
-                var observed =
-                        MembershipObserver.intercept(Node.create(own, hosts.decorated(subsystems), watcher), event -> {
+                var observed = MembershipObserver.intercept(
+                        Node.create(nodeSettings, hosts.decorated(subsystems), watcher), event -> {
                             if (!isStopping) {
                                 ring.onMembershipEvent(node, event);
                             }
@@ -526,7 +527,7 @@ public final class SimulatedHost implements HostDisks {
 
         @Override
         public Optional<InetSocketAddress> addressOf(NodeId node) {
-            return ring.find(node).map(known -> hosts.hostOf(known).cqlAddress(known));
+            return ring.find(node).map(running -> hosts.hostOf(running).cqlAddress(running));
         }
 
         @Override

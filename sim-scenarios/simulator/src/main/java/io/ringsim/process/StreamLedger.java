@@ -83,14 +83,15 @@ public final class StreamLedger {
             Duration now,
             Node.Streamed streamed) {
         var event = streamed.event();
-        var known = Optional.ofNullable(plans.get(streamed.node()))
+        var currentPlan = Optional.ofNullable(plans.get(streamed.node()))
                 .filter(last -> last.plan().equals(event.plan()));
         if (event instanceof RangeStreamer.Prepared prepared && bytes.applyAsLong(prepared) > 0) {
-            var last = known.orElseGet(() -> new LastPlan(event.plan(), 0, new StreamTotals()));
-            known = Optional.of(new LastPlan(last.plan(), last.bytes() + bytes.applyAsLong(prepared), last.progress()));
-            plans.put(streamed.node(), known.get());
+            var last = currentPlan.orElseGet(() -> new LastPlan(event.plan(), 0, new StreamTotals()));
+            currentPlan =
+                    Optional.of(new LastPlan(last.plan(), last.bytes() + bytes.applyAsLong(prepared), last.progress()));
+            plans.put(streamed.node(), currentPlan.get());
         }
-        known.ifPresent(plan -> plan.progress().add(now, event));
+        currentPlan.ifPresent(plan -> plan.progress().add(now, event));
     }
 
     /** Returns the bytes that a node has yet to receive for a fraction of its last incoming plan; infinite without a plan. */

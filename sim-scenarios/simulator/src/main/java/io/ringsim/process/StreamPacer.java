@@ -322,17 +322,19 @@ final class StreamPacer implements Pacer {
 
     @Override
     public boolean awaitPermit(Flow flow, Runnable onPermit) {
-        return permitsOf(flow).map(own -> own.await(flow, onPermit)).orElse(false);
+        return permitsOf(flow)
+                .map(flowPermits -> flowPermits.await(flow, onPermit))
+                .orElse(false);
     }
 
     @Override
     public boolean isWaiting(Flow flow) {
-        return permitsOf(flow).map(own -> own.isWaiting(flow)).orElse(false);
+        return permitsOf(flow).map(flowPermits -> flowPermits.isWaiting(flow)).orElse(false);
     }
 
     @Override
     public void onFileSent(Flow flow) {
-        permitsOf(flow).ifPresent(own -> own.onSent(flow));
+        permitsOf(flow).ifPresent(flowPermits -> flowPermits.onSent(flow));
     }
 
     private Optional<FilePermits> permitsOf(Flow flow) {
@@ -360,7 +362,7 @@ final class StreamPacer implements Pacer {
 
     @Override
     public void onSenderStopped(Flow flow) {
-        permitsOf(flow).ifPresent(own -> own.onStopped(flow));
+        permitsOf(flow).ifPresent(flowPermits -> flowPermits.onStopped(flow));
         var stopped = senders.remove(flow);
         if (stopped != null) {
             stopped.stop();
@@ -392,14 +394,14 @@ final class StreamPacer implements Pacer {
 
     /** Ends the running steps from and to a node at the latest when they have the given length in total. */
     void endAfter(NodeId node, double bytes) {
-        var own = new ArrayList<PacedSteps.Step>();
+        var flowSteps = new ArrayList<PacedSteps.Step>();
         long shortenable = 0;
         double missing = bytes;
         double rate = 0;
         for (var sender : senders.values()) {
             var step = sender.step;
             if (step != null && (node.equals(sender.flow.from()) || node.equals(sender.flow.to()))) {
-                own.add(step);
+                flowSteps.add(step);
                 shortenable += step.length() - sender.rest.chunkBytes();
                 missing -= step.passed();
                 rate += step.rate();
@@ -407,7 +409,7 @@ final class StreamPacer implements Pacer {
         }
         // Only a real change may have an effect, so that the number of calls does not decide the trace.
         if (shortenable > bytes) {
-            for (var step : own) {
+            for (var step : flowSteps) {
                 step.endAfter(missing / rate);
             }
             steps.updateSoon();

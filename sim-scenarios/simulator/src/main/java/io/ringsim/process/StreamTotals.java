@@ -45,9 +45,9 @@ public final class StreamTotals {
 
         void moved(Progress file) {
             var before = files.put(file.direction() + file.file(), file.bytes());
-            long more = file.bytes() - (before == null ? 0 : before);
-            inFiles += more;
-            receivedInFiles += file.direction() == RangeStreamer.Direction.RECEIVED ? more : 0;
+            long addedBytes = file.bytes() - (before == null ? 0 : before);
+            inFiles += addedBytes;
+            receivedInFiles += file.direction() == RangeStreamer.Direction.RECEIVED ? addedBytes : 0;
         }
 
         long received() {
@@ -68,17 +68,17 @@ public final class StreamTotals {
             began = now;
         }
         if (event instanceof Prepared prepared) {
-            var known = with(event, prepared.peer().value());
-            known.total += prepared.bytesToReceive() + prepared.bytesToSend();
-            known.toSend += prepared.bytesToSend();
-            known.open++;
+            var session = with(event, prepared.peer().value());
+            session.total += prepared.bytesToReceive() + prepared.bytesToSend();
+            session.toSend += prepared.bytesToSend();
+            session.open++;
         } else if (event instanceof Progress progress) {
             with(event, progress.peer().value()).moved(progress);
         } else if (event instanceof SessionEnded ended) {
-            var known = with(event, ended.result().peer().value());
-            known.inEnded += ended.result().bytesSent() + ended.result().bytesReceived();
-            known.receivedInEnded += ended.result().bytesReceived();
-            known.open--;
+            var session = with(event, ended.result().peer().value());
+            session.inEnded += ended.result().bytesSent() + ended.result().bytesReceived();
+            session.receivedInEnded += ended.result().bytesReceived();
+            session.open--;
             hasFailedSession |= !ended.result().completed();
             transfers.addAll(ended.result().done());
         }
@@ -96,8 +96,8 @@ public final class StreamTotals {
     /** {@return the bytes that the prepared sessions are to send to a peer} */
     public long totalTo(NodeId peer) {
         return sessions.values().stream()
-                .filter(known -> known.peer.equals(peer.value()))
-                .mapToLong(known -> known.toSend)
+                .filter(session -> session.peer.equals(peer.value()))
+                .mapToLong(session -> session.toSend)
                 .sum();
     }
 
@@ -119,9 +119,9 @@ public final class StreamTotals {
     /** Describes the peer and the progress of each open session. */
     List<String> openSessions() {
         return sessions.values().stream()
-                .filter(known -> known.open > 0)
-                .map(known ->
-                        known.peer + " (" + Amounts.bytes(known.bytes()) + " of " + Amounts.bytes(known.total) + ")")
+                .filter(session -> session.open > 0)
+                .map(session -> session.peer + " (" + Amounts.bytes(session.bytes()) + " of "
+                        + Amounts.bytes(session.total) + ")")
                 .toList();
     }
 
@@ -137,6 +137,6 @@ public final class StreamTotals {
 
     /** {@return the total bytes of all prepared sessions} The value grows as more sessions are prepared. */
     public long total() {
-        return sessions.values().stream().mapToLong(known -> known.total).sum();
+        return sessions.values().stream().mapToLong(session -> session.total).sum();
     }
 }

@@ -110,7 +110,7 @@ final class TableWrites {
      */
     void flush(TrafficShares shares, Consumer<NodeId> onFull) {
         long bytes = (long) unflushed;
-        var all = SizedData.of(shares.wholeRing(), WriteTimes.between(writeTime, writeTime + bytes), bytes);
+        var unassigned = SizedData.of(shares.wholeRing(), WriteTimes.between(writeTime, writeTime + bytes), bytes);
 
         writeTime += bytes;
         unflushed -= bytes;
@@ -120,8 +120,8 @@ final class TableWrites {
         var byRoute = new LinkedHashMap<TrafficShares.Route, SizedData>();
         int remaining = shares.coordinators();
         for (var route : shares.routes().entrySet()) {
-            var part = all.first((double) route.getValue().size() / remaining);
-            all = all.minus(part);
+            var part = unassigned.first((double) route.getValue().size() / remaining);
+            unassigned = unassigned.minus(part);
             remaining -= route.getValue().size();
             byRoute.put(route.getKey(), part.within(route.getKey().available()));
         }

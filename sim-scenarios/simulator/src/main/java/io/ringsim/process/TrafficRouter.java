@@ -82,10 +82,10 @@ public final class TrafficRouter {
         this.level = level;
         boolean usesLog = settings.operations().topologyProtocol() == TopologyProtocol.LOG;
         this.rule = usesLog ? Optional.empty() : Optional.of(settings.requests().acknowledgements());
-        var all = ranges(view);
-        wholeRing = Coverage.of(all);
+        var ringRanges = ranges(view);
+        wholeRing = Coverage.of(ringRanges);
         var byReplicas = new LinkedHashMap<List<NodeId>, List<TokenRange>>();
-        for (var range : all) {
+        for (var range : ringRanges) {
             byReplicas
                     .computeIfAbsent(
                             view.writeTargets(placement.keyspace.replication(), range.right()),

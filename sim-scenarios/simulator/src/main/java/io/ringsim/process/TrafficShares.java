@@ -88,7 +88,7 @@ final class TrafficShares {
                     .forEach(node -> owned.computeIfAbsent(node, any -> new ArrayList<>())
                             .addAll(segment.ranges()));
         }
-        owned.forEach((node, own) -> of(node).ranges = Coverage.of(own));
+        owned.forEach((node, ownedRanges) -> of(node).ranges = Coverage.of(ownedRanges));
         var groups = new LinkedHashMap<Group, NavigableSet<NodeId>>();
         for (var node : serving) {
             if (router.canCoordinate(node)) {
@@ -211,10 +211,10 @@ final class TrafficShares {
     }
 
     private void addPairs(List<NodeId> replicas, double rate) {
-        for (var one : replicas) {
+        for (var replica : replicas) {
             for (var other : replicas) {
-                if (one.compareTo(other) < 0) {
-                    of(one).together.merge(other, rate, Double::sum);
+                if (replica.compareTo(other) < 0) {
+                    of(replica).together.merge(other, rate, Double::sum);
                 }
             }
         }

@@ -97,7 +97,7 @@ final class WholeHosts implements Deployment {
 
     private HostLayout.Host planOf(RunningNode node) {
         for (var host : layout.hosts()) {
-            if (host.nodes().stream().anyMatch(own -> own.id().equals(node.id()))) {
+            if (host.nodes().stream().anyMatch(hosted -> hosted.id().equals(node.id()))) {
                 return host;
             }
         }
@@ -139,8 +139,8 @@ final class WholeHosts implements Deployment {
     }
 
     SimulatedHost hostOf(RunningNode node) {
-        var known = hosts.get(node.id());
-        return known != null ? known : add(planOf(node), HostSettings.Joining.defaults());
+        var existing = hosts.get(node.id());
+        return existing != null ? existing : add(planOf(node), HostSettings.Joining.defaults());
     }
 
     /** Returns the new address of a host that is about to start, or empty if it keeps its address. */
@@ -196,7 +196,9 @@ final class WholeHosts implements Deployment {
     public Optional<NodeId> nodeOf(ActorPath actor) {
         return ring.nodes().stream()
                 .filter(node -> node.isRunning()
-                        && actorOf(node).filter(own -> own.path().equals(actor)).isPresent())
+                        && actorOf(node)
+                                .filter(nodeActor -> nodeActor.path().equals(actor))
+                                .isPresent())
                 .map(RunningNode::id)
                 .findFirst()
                 .or(() -> actor.parent().equals(actor) ? Optional.empty() : nodeOf(actor.parent()));

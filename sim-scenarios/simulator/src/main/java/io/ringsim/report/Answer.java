@@ -115,38 +115,39 @@ public final class Answer {
     /** Returns the longest operation of the kind that took the most time, among those that have a limit. */
     public static Optional<OperationRun> slowest(RunResult run) {
         return grouped(limited(run), OperationRun::operation).values().stream()
-                .max(Comparator.comparingLong(ofKind ->
-                        ofKind.stream().mapToLong(one -> length(one).toNanos()).sum()))
+                .max(Comparator.comparingLong(ofKind -> ofKind.stream()
+                        .mapToLong(operation -> length(operation).toNanos())
+                        .sum()))
                 .map(ofKind -> Collections.max(ofKind, Comparator.comparing(Answer::length)));
     }
 
     /** Returns the expectations in an operator's words. Those that several nodes have met, as for {@code node: all}, share an entry. */
     public static List<ExpectationRun> expectations(RunResult run) {
         var nodes = run.nodes().stream().map(node -> node.node().value()).collect(Collectors.toSet());
-        Function<ExpectationRun, String> withoutNode = one -> {
-            var words = one.name().split(" ", 2);
-            return one.passed() && nodes.contains(words[0]) ? words[1] : one.name();
+        Function<ExpectationRun, String> withoutNode = expectation -> {
+            var words = expectation.name().split(" ", 2);
+            return expectation.passed() && nodes.contains(words[0]) ? words[1] : expectation.name();
         };
         var shown = new ArrayList<ExpectationRun>();
         grouped(run.expectations().stream().distinct().toList(), withoutNode).forEach((claim, same) -> {
             if (same.size() > NAMED_MAX) {
                 shown.add(new ExpectationRun("each of " + same.size() + " nodes " + claim, true, "", Optional.empty()));
             } else {
-                same.forEach(one -> shown.add(inPlainWords(one, run)));
+                same.forEach(expectation -> shown.add(inPlainWords(expectation, run)));
             }
         });
         return shown;
     }
 
-    private static ExpectationRun inPlainWords(ExpectationRun one, RunResult run) {
+    private static ExpectationRun inPlainWords(ExpectationRun expectation, RunResult run) {
         return new ExpectationRun(
-                run.boundOf(one).map(Bound::title).orElse(one.name()),
-                one.status(),
-                one.passed(),
-                one.evidence().map(Violation::headline).orElse(one.detail()),
-                one.decided(),
-                one.evidence(),
-                one.missed());
+                run.boundOf(expectation).map(Bound::title).orElse(expectation.name()),
+                expectation.status(),
+                expectation.passed(),
+                expectation.evidence().map(Violation::headline).orElse(expectation.detail()),
+                expectation.decided(),
+                expectation.evidence(),
+                expectation.missed());
     }
 
     /** Returns the warnings that neither the run's first line, nor these lines, nor the validation have already shown. */
@@ -219,7 +220,8 @@ public final class Answer {
     /** Returns {@code bootstrap n7}, or {@code 3 x bootstrap} for several operations of one kind. */
     private static String title(List<OperationRun> ofKind) {
         var first = ofKind.get(0);
-        boolean isOfOneNode = ofKind.stream().allMatch(one -> one.node().equals(first.node()));
+        boolean isOfOneNode =
+                ofKind.stream().allMatch(operation -> operation.node().equals(first.node()));
         return (ofKind.size() == 1 ? "" : ofKind.size() + " x ")
                 + first.operation()
                 + (isOfOneNode ? " " + first.node() : "");
@@ -231,7 +233,7 @@ public final class Answer {
 
     /** Returns the time during which any of the operations was running. */
     private static String busyTime(List<OperationRun> operations) {
-        var periods = operations.stream().map(one -> new Period(one.started(), one.ended()));
+        var periods = operations.stream().map(operation -> new Period(operation.started(), operation.ended()));
         return Amounts.duration(Period.total(Period.union(periods.toList())));
     }
 
@@ -247,15 +249,17 @@ public final class Answer {
         return total + " for " + RunText.names(parts);
     }
 
-    private String unfinished(List<OperationRun> all) {
-        var first = all.get(0);
+    private String unfinished(List<OperationRun> operations) {
+        var first = operations.get(0);
         boolean wasRepeated = run.operations().stream()
                 .filter(later -> later.operation().equals(first.operation())
                         && later.node().equals(first.node()))
                 .anyMatch(later -> isCompleted(later) && later.started().compareTo(first.ended()) >= 0);
         return title(List.of(first)) + " " + RunJson.word(first.outcome()) + " after " + Amounts.duration(length(first))
                 + ": " + first.reason()
-                + (all.size() > 1 ? " (and " + (all.size() - 1) + " more, " + busyTime(all) + " in all)" : "")
+                + (operations.size() > 1
+                        ? " (and " + (operations.size() - 1) + " more, " + busyTime(operations) + " in all)"
+                        : "")
                 + (wasRepeated ? "; a later " + first.operation() + " on " + first.node() + " completed" : "");
     }
 
@@ -281,10 +285,12 @@ public final class Answer {
     private List<Line> limits(int linesMax) {
         var groups = new ArrayList<>(grouped(
                         limited(run),
-                        one -> List.of(one.operation(), one.limits().get(0).kind()))
+                        operation -> List.of(
+                                operation.operation(), operation.limits().get(0).kind()))
                 .values());
-        groups.sort(Comparator.comparingLong(
-                group -> -group.stream().mapToLong(one -> length(one).toNanos()).sum()));
+        groups.sort(Comparator.comparingLong(group -> -group.stream()
+                .mapToLong(operation -> length(operation).toNanos())
+                .sum()));
         var lines = new ArrayList<Line>();
         for (var group : groups.subList(0, Math.min(linesMax, groups.size()))) {
             var longest = Collections.max(group, Comparator.comparing(Answer::length));
@@ -368,14 +374,14 @@ public final class Answer {
 
     /** Reports the tolerated reads that missed a write, and the writes that a replica or a quorum lacks. */
     private Optional<Line> staleData() {
-        var all = run.invariants().stream()
+        var allTolerated = run.invariants().stream()
                 .flatMap(check -> check.tolerated().stream())
                 .toList();
         var parts = new ArrayList<String>();
         var reasons = new ArrayList<String>();
         for (var kind : STALE_DATA) {
-            var ofKind = all.stream()
-                    .filter(one -> one.kind().equals(Optional.of(kind)))
+            var ofKind = allTolerated.stream()
+                    .filter(anomaly -> anomaly.kind().equals(Optional.of(kind)))
                     .toList();
             if (!ofKind.isEmpty()) {
                 parts.add(kind.headline("") + " (" + Amounts.count(ofKind.size(), "time") + ")");

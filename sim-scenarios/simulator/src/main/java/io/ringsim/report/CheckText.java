@@ -40,13 +40,14 @@ public final class CheckText {
 
     /** Returns the unit of a check in the form that follows the given number. */
     public static String plural(String unit, long count) {
-        return count == 1 ? unit : unit + (unit.endsWith("ch") || unit.endsWith("s") ? "es" : "s");
+        String suffix = unit.endsWith("ch") || unit.endsWith("s") ? "es" : "s";
+        return count == 1 ? unit : unit + suffix;
     }
 
     /** Returns one line for each anomaly that a check tolerated, with the reason. */
     public static List<String> tolerated(InvariantRun check) {
         return check.tolerated().stream()
-                .map(one -> one.anomaly() + " (tolerated: " + one.reason() + ")")
+                .map(tolerated -> tolerated.anomaly() + " (tolerated: " + tolerated.reason() + ")")
                 .toList();
     }
 
@@ -62,7 +63,7 @@ public final class CheckText {
                 .count();
         var skipped = Stream.concat(
                         run.expectations().stream()
-                                .filter(one -> one.status() == Status.SKIPPED)
+                                .filter(check -> check.status() == Status.SKIPPED)
                                 .map(ExpectationRun::name),
                         with(run, Status.SKIPPED).stream().map(InvariantRun::name))
                 .toList();

@@ -51,13 +51,13 @@ public final class Checks {
                     HtmlTable.of("Scenario expectations and ring invariants", table(others, Row::result))));
         }
         var tolerated = run.invariants().stream()
-                .flatMap(check -> check.tolerated().stream().map(one -> Map.entry(check.name(), one)))
+                .flatMap(check -> check.tolerated().stream().map(anomaly -> Map.entry(check.name(), anomaly)))
                 .toList();
         if (!tolerated.isEmpty()) {
             var anomalies = DataTable.of(tolerated)
                     .text("Check", Map.Entry::getKey)
-                    .text("Anomaly", one -> one.getValue().anomaly())
-                    .text("Reason", one -> one.getValue().reason());
+                    .text("Anomaly", entry -> entry.getValue().anomaly())
+                    .text("Reason", entry -> entry.getValue().reason());
             tables.add(collapsible(
                     "tolerated",
                     "Tolerated anomalies (" + tolerated.size() + ")",
@@ -84,7 +84,7 @@ public final class Checks {
     /** Returns the expectations, and then the invariants. */
     public static Stream<Row> rows(RunResult run) {
         return Stream.concat(
-                run.expectations().stream().map(one -> row(one, run)),
+                run.expectations().stream().map(expectation -> row(expectation, run)),
                 run.invariants().stream().map(check -> row(check, run)));
     }
 
@@ -101,22 +101,34 @@ public final class Checks {
                         element("td").text(row.violations().isEmpty() ? text : String.join("; ", row.violations())));
     }
 
-    private static Row row(RunResult.ExpectationRun one, RunResult run) {
+    private static Row row(RunResult.ExpectationRun expectation, RunResult run) {
         var shown = new ArrayList<String>();
-        if (one.passed()) { // the evidence is an expected violation, whose message is in the row of its invariant
-            one.evidence().ifPresent(found -> shown.add(found.headline()));
-        } else if (one.evidence().isPresent() && run.failure().equals(Optional.of(one.violation()))) {
-            shown.add(one.violation().headline() + SEE_HEADER);
-        }
-        return new Row(one.name(), one.status(), one.failsRun(), one.status().toString(), one.detail(), shown);
-    }
-
-    private static Row row(RunResult.InvariantRun one, RunResult run) {
-        var violations = new ArrayList<>(one.violations());
-        if (run.failedCheck().equals(Optional.of(one))) {
-            violations.set(0, one.findings().get(0).headline() + SEE_HEADER);
+        if (expectation
+                .passed()) { // the evidence is an expected violation, whose message is in the row of its invariant
+            expectation.evidence().ifPresent(violation -> shown.add(violation.headline()));
+        } else if (expectation.evidence().isPresent() && run.failure().equals(Optional.of(expectation.violation()))) {
+            shown.add(expectation.violation().headline() + SEE_HEADER);
         }
         return new Row(
-                one.name(), one.status(), one.failsRun(), CheckText.status(one), CheckText.detail(one), violations);
+                expectation.name(),
+                expectation.status(),
+                expectation.failsRun(),
+                expectation.status().toString(),
+                expectation.detail(),
+                shown);
+    }
+
+    private static Row row(RunResult.InvariantRun invariant, RunResult run) {
+        var violations = new ArrayList<>(invariant.violations());
+        if (run.failedCheck().equals(Optional.of(invariant))) {
+            violations.set(0, invariant.findings().get(0).headline() + SEE_HEADER);
+        }
+        return new Row(
+                invariant.name(),
+                invariant.status(),
+                invariant.failsRun(),
+                CheckText.status(invariant),
+                CheckText.detail(invariant),
+                violations);
     }
 }

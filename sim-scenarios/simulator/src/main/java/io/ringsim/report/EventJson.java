@@ -147,7 +147,7 @@ final class EventJson {
         var header = Json.bind(location, line, Header.class);
         var type = TYPES.get(header.kind());
         return Optional.ofNullable(type)
-                .flatMap(known -> typed(location, line, known))
+                .flatMap(eventType -> typed(location, line, eventType))
                 .orElseGet(() -> {
                     var fields = new TreeMap<String, String>();
                     line.forEachEntry((name, value) -> fields.put(name, value.asText()));
@@ -182,7 +182,10 @@ final class EventJson {
         }
         boolean isLiteral =
                 type instanceof Class<?> plain && (plain.isPrimitive() || Number.class.isAssignableFrom(plain));
-        return isLiteral ? Json.parse(location, text.isEmpty() ? "0" : text) : NODES.textNode(text);
+        if (!isLiteral) {
+            return NODES.textNode(text);
+        }
+        return Json.parse(location, text.isEmpty() ? "0" : text);
     }
 
     /** Returns the JSON line that describes a node at the start or the end of a run. */
@@ -227,7 +230,8 @@ final class EventJson {
             throw RunFolderException.badInput(
                     location + ": tokens",
                     "should be tokens of " + partitioner,
-                    "restore the file, or run the scenario again");
+                    "restore the file, or run the scenario again",
+                    invalid);
         }
     }
 

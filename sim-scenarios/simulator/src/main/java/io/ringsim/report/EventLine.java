@@ -52,10 +52,10 @@ record EventLine(String json) {
         names.addAll(otherFields.keySet());
         var differences = new ArrayList<Divergence.Field>();
         for (var name : names) {
-            var one = ownFields.getOrDefault(name, "");
-            var another = otherFields.getOrDefault(name, "");
-            if (!one.equals(another)) {
-                differences.add(new Divergence.Field(name, one, another));
+            var ownValue = ownFields.getOrDefault(name, "");
+            var otherValue = otherFields.getOrDefault(name, "");
+            if (!ownValue.equals(otherValue)) {
+                differences.add(new Divergence.Field(name, ownValue, otherValue));
             }
         }
         return differences;

@@ -99,7 +99,8 @@ public final class FolderFiles {
             throw RunFolderException.environment(
                     folder.getFileSystem().getPath(file.getFile()),
                     "is a file, not a directory",
-                    "move the file or choose another directory");
+                    "move the file or choose another directory",
+                    file);
         } catch (IOException cause) {
             throw failure(folder, cause);
         }
@@ -144,8 +145,9 @@ public final class FolderFiles {
     }
 
     private static List<Path> children(Path directory, String regex) {
-        try (var all = Files.list(directory)) {
-            return all.filter(child -> String.valueOf(child.getFileName()).matches(regex) && Files.isDirectory(child))
+        try (var children = Files.list(directory)) {
+            return children.filter(
+                            child -> String.valueOf(child.getFileName()).matches(regex) && Files.isDirectory(child))
                     .toList();
         } catch (IOException cause) {
             throw failure(directory, cause);
@@ -168,8 +170,8 @@ public final class FolderFiles {
         try {
             Files.deleteIfExists(temporary); // in a received folder, it could be a link to any file
             try (var out = new BufferedOutputStream(Files.newOutputStream(temporary))) {
-                for (var each = parts.iterator(); each.hasNext(); ) {
-                    out.write(each.next());
+                for (var iterator = parts.iterator(); iterator.hasNext(); ) {
+                    out.write(iterator.next());
                 }
             }
             PlatformFiles.replace(temporary, file);

@@ -19,9 +19,11 @@ final class Headline {
 
     static Element of(StoredRun stored) {
         var run = stored.result();
-        String sign = run.outcome() == RunResult.Verdict.PASSED
-                ? "\u2714"
-                : run.outcome() == RunResult.Verdict.FAILED ? "\u2718" : "?";
+        String sign = switch (run.outcome()) {
+            case PASSED -> "\u2714";
+            case FAILED -> "\u2718";
+            default -> "?";
+        };
         var scenarioSummary = scenarioSummary(stored);
         if (!run.summary().isEmpty()) {
             scenarioSummary = scenarioSummary.add(element("p", "reason").text(capitalised(run.summary())));
@@ -53,8 +55,8 @@ final class Headline {
     private static List<Element> glance(RunResult run) {
         var expectations = DataTable.of(Answer.expectations(run))
                 .text("Expectation", RunResult.ExpectationRun::name)
-                .text("Result", one -> one.status().toString())
-                .html((one, text) -> HtmlParts.verdictCell(one.passed(), text))
+                .text("Result", check -> check.status().toString())
+                .html((check, text) -> HtmlParts.verdictCell(check.passed(), text))
                 .text("Value", RunResult.ExpectationRun::detail);
         var phases = PhaseTable.of(run);
         var tables = new ArrayList<Element>();

@@ -158,12 +158,12 @@ final class HistoryChart {
     private void lane(NodeId node, int top) {
         int bar = top + LANE - BAR - 8;
         shapes.add(text(4, bar + 17, node.value(), history.location().replicas().contains(node) ? "replica" : "soft"));
-        var own = history.events().stream()
+        var nodeEvents = history.events().stream()
                 .filter(event -> event.node().equals(Optional.of(node)))
                 .toList();
         String holds = StoredValues.NOTHING;
         var since = Duration.ZERO;
-        for (var event : own) {
+        for (var event : nodeEvents) {
             if (event.holds().isPresent() && !event.holds().get().equals(holds)) {
                 bar(bar, since, event.at(), holds);
                 holds = event.holds().get();
@@ -171,8 +171,14 @@ final class HistoryChart {
             }
         }
         bar(bar, since, end, holds);
+        symbols(nodeEvents, bar);
+        annotate(nodeEvents, Mark.TOMBSTONE_PURGED, bar - 3, "tombstone purged");
+        annotate(nodeEvents, Mark.TOMBSTONE_OMITTED, bar - 15, "read omits the expired tombstone");
+    }
+
+    private void symbols(List<Entry> events, int bar) {
         var drawn = new TreeSet<String>();
-        for (var event : own) {
+        for (var event : events) {
             // Reads and hints have their own row. Of several equal symbols in one place only the first is visible.
             String symbol = SYMBOLS.get(event.event());
             if (symbol != null && drawn.add(symbol + Math.round(x(event.at()) / 3))) {
@@ -188,8 +194,6 @@ final class HistoryChart {
                         .add(title(describe(event))));
             }
         }
-        annotate(own, Mark.TOMBSTONE_PURGED, bar - 3, "tombstone purged");
-        annotate(own, Mark.TOMBSTONE_OMITTED, bar - 15, "read omits the expired tombstone");
     }
 
     /** Writes a label to the left of the last event with the given mark. */
@@ -206,9 +210,11 @@ final class HistoryChart {
         if (from.equals(until)) {
             return;
         }
-        String style = holds.equals(StoredValues.NOTHING)
-                ? "nothing"
-                : holds.equals(StoredValues.DELETED) ? "tombstone" : "value";
+        String style = switch (holds) {
+            case StoredValues.NOTHING -> "nothing";
+            case StoredValues.DELETED -> "tombstone";
+            default -> "value";
+        };
         var box = box(x(from), y, Math.max(width, 0.5), BAR, style)
                 .add(title(holds + ", from " + Amounts.timestamp(from)));
         shapes.add(style.equals("value") ? box.with("fill", colour(holds)) : box);

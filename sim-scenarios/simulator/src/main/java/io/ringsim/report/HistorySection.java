@@ -56,8 +56,9 @@ public final class HistorySection {
         var findings = new ArrayList<>(run.failure().stream().toList());
         run.invariants().forEach(check -> findings.addAll(check.findings()));
         return findings.stream()
-                .filter(found ->
-                        found.location().filter(history.location()::hasSameData).isPresent())
+                .filter(finding -> finding.location()
+                        .filter(history.location()::hasSameData)
+                        .isPresent())
                 .map(Violation::headline)
                 .findFirst()
                 .orElseGet(history.location()::describe);

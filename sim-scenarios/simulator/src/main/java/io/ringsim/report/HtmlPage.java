@@ -44,15 +44,15 @@ public final class HtmlPage {
 
     private static String chartPage(
             String title, String css, String policy, List<? extends Markup> body, String script) {
-        var all = new ArrayList<Markup>(body);
+        var bodyWithScripts = new ArrayList<Markup>(body);
         var hashes = new StringBuilder();
         for (var code : List.of(Uplot.SCRIPT, script)) {
             // The CDATA section keeps the page well-formed XML. A browser normalizes line ends before it hashes.
             var content = "/*<![CDATA[*/\n" + code.replace("\r\n", "\n") + "/*]]>*/";
-            all.add(element("script").add(new Markup.Verbatim(content)));
+            bodyWithScripts.add(element("script").add(new Markup.Verbatim(content)));
             hashes.append(" 'sha256-").append(sha256(content)).append('\'');
         }
-        return page(title, Uplot.CSS + css, policy + "; script-src" + hashes, all);
+        return page(title, Uplot.CSS + css, policy + "; script-src" + hashes, bodyWithScripts);
     }
 
     private static String sha256(String script) {

@@ -38,9 +38,11 @@ public final class HtmlTable {
     /** Renders at most {@code limit} rows. The caption counts all {@code total} rows, and names the file that has them. */
     static <R> Element first(int limit, long total, String noun, String file, DataTable<R> table) {
         var rows = table.rows().stream().limit(limit).toList();
-        var all = Amounts.count(total, noun);
+        var totalText = Amounts.count(total, noun);
         return of(
-                rows.size() < total ? "The first " + rows.size() + " of " + all + "; see " + file + " for all" : all,
+                rows.size() < total
+                        ? "The first " + rows.size() + " of " + totalText + "; see " + file + " for all"
+                        : totalText,
                 new DataTable<>(rows, table.columns(), table.fields()));
     }
 

@@ -226,9 +226,11 @@ public final class Json {
                         place,
                         "exceeds a limit for JSON: "
                                 + tooLarge.getOriginalMessage().replaceFirst(", from `.*`", ""),
-                        RESTORE);
+                        RESTORE,
+                        tooLarge);
             } catch (JsonProcessingException malformed) {
-                throw RunFolderException.badInput(place, "invalid or truncated JSON", "run the scenario again");
+                throw RunFolderException.badInput(
+                        place, "invalid or truncated JSON", "run the scenario again", malformed);
             }
         }
     }
@@ -307,7 +309,9 @@ public final class Json {
             try {
                 return parse.apply(json.getText());
             } catch (IllegalArgumentException | DateTimeParseException invalid) {
-                throw MismatchedInputException.from(json, type, invalid.getMessage());
+                var mismatch = MismatchedInputException.from(json, type, invalid.getMessage());
+                mismatch.initCause(invalid);
+                throw mismatch;
             }
         }
     }

@@ -69,12 +69,16 @@ public final class JunitXml {
     private static String checks(RunResult run, boolean listsAll) {
         var text = new StringBuilder();
         run.expectations().stream()
-                .filter(one -> listsAll || one.failsRun())
-                .forEach(one -> text.append(one.name() + ": " + one.status() + ": " + one.detail() + "\n"));
-        run.invariants().stream().filter(one -> listsAll || one.failsRun()).forEach(one -> {
-            text.append(one.name() + ": " + CheckText.status(one) + ": " + CheckText.detail(one) + "\n");
-            CheckText.tolerated(one).forEach(line -> text.append(line.indent(2)));
-        });
+                .filter(expectation -> listsAll || expectation.failsRun())
+                .forEach(expectation -> text.append(
+                        expectation.name() + ": " + expectation.status() + ": " + expectation.detail() + "\n"));
+        run.invariants().stream()
+                .filter(invariant -> listsAll || invariant.failsRun())
+                .forEach(invariant -> {
+                    text.append(invariant.name() + ": " + CheckText.status(invariant) + ": "
+                            + CheckText.detail(invariant) + "\n");
+                    CheckText.tolerated(invariant).forEach(line -> text.append(line.indent(2)));
+                });
         return text.toString();
     }
 

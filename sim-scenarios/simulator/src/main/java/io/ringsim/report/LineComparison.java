@@ -42,14 +42,14 @@ final class LineComparison {
     }
 
     private Divergence divergence(Optional<String> first, Optional<String> second) {
-        var one = first.map(EventLine::new);
-        var other = second.map(EventLine::new);
+        var firstLine = first.map(EventLine::new);
+        var secondLine = second.map(EventLine::new);
         return new Divergence(
                 count,
                 before.stream().map(line -> new EventLine(line).describe()).toList(),
-                one.map(EventLine::describe),
-                other.map(EventLine::describe),
-                one.flatMap(line -> other.map(line::differences)).orElse(List.of()));
+                firstLine.map(EventLine::describe),
+                secondLine.map(EventLine::describe),
+                firstLine.flatMap(line -> secondLine.map(line::differences)).orElse(List.of()));
     }
 
     long count() {

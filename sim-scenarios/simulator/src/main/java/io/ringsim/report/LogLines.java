@@ -68,13 +68,13 @@ final class LogLines {
         }
     }
 
-    private void write(Held one) {
-        if (!(one.event() instanceof RunEvent.LivenessChanged)) {
-            out.accept(LogLine.of(one.event()));
+    private void write(Held line) {
+        if (!(line.event() instanceof RunEvent.LivenessChanged)) {
+            out.accept(LogLine.of(line.event()));
         }
-        for (var marks : one.marks()) {
+        for (var marks : line.marks()) {
             open.remove(marks.peer(), marks);
-            out.accept(Amounts.timestamp(one.event().at()) + " " + describe(marks));
+            out.accept(Amounts.timestamp(line.event().at()) + " " + describe(marks));
         }
     }
 

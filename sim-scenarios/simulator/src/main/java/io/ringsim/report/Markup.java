@@ -33,19 +33,19 @@ public sealed interface Markup {
     /** An immutable element. Every modification returns a new element. */
     record Element(String name, Map<String, String> attributes, List<Markup> children) implements Markup {
         public Element with(String attribute, Object value) {
-            var more = new LinkedHashMap<>(attributes);
-            more.put(attribute, value instanceof Double number ? Amounts.decimal(number, 1) : value.toString());
-            return new Element(name, more, children);
+            var extended = new LinkedHashMap<>(attributes);
+            extended.put(attribute, value instanceof Double number ? Amounts.decimal(number, 1) : value.toString());
+            return new Element(name, extended, children);
         }
 
-        public Element add(Markup... more) {
-            return add(Arrays.asList(more));
+        public Element add(Markup... newChildren) {
+            return add(Arrays.asList(newChildren));
         }
 
-        public Element add(List<? extends Markup> more) {
-            var all = new ArrayList<Markup>(children);
-            all.addAll(more);
-            return new Element(name, attributes, all);
+        public Element add(List<? extends Markup> newChildren) {
+            var allChildren = new ArrayList<Markup>(children);
+            allChildren.addAll(newChildren);
+            return new Element(name, attributes, allChildren);
         }
 
         public Element text(Object text) {

@@ -63,10 +63,10 @@ record NodeGrid(List<Long> edges, SortedMap<String, List<List<Long>>> nodes) {
                 .findFirst()
                 .orElseThrow();
         var nodes = new TreeMap<String, List<List<Long>>>();
-        byNode.forEach((node, own) -> nodes.put(
+        byNode.forEach((node, nodeSeries) -> nodes.put(
                 node,
-                IntStream.range(0, own.get(0).values().size())
-                        .mapToObj(metric -> peaks(own, metric, edges))
+                IntStream.range(0, nodeSeries.get(0).values().size())
+                        .mapToObj(metric -> peaks(nodeSeries, metric, edges))
                         .toList()));
         return new NodeGrid(edges, nodes);
     }

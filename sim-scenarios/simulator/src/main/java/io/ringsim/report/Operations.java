@@ -17,24 +17,28 @@ final class Operations {
             return HtmlParts.paragraph("No operations were run.");
         }
         var table = DataTable.of(run.operations())
-                .text("Operation", one -> one.operation() + " " + one.node())
+                .text("Operation", operation -> operation.operation() + " " + operation.node())
                 .text(
                         "Outcome",
-                        one -> RunJson.word(one.outcome()) + (one.reason().isEmpty() ? "" : ": " + one.reason()))
-                .html((one, text) -> HtmlParts.verdictCell(one.outcome() == Expectation.Outcome.COMPLETED, text))
+                        operation -> RunJson.word(operation.outcome())
+                                + (operation.reason().isEmpty() ? "" : ": " + operation.reason()))
+                .html((operation, text) ->
+                        HtmlParts.verdictCell(operation.outcome() == Expectation.Outcome.COMPLETED, text))
                 .duration("Started", OperationRun::started)
-                .duration("Duration", one -> one.ended().minus(one.started()))
+                .duration("Duration", operation -> operation.ended().minus(operation.started()))
                 .count(
                         "Peers",
-                        one -> one.sessions().stream()
+                        operation -> operation.sessions().stream()
                                 .map(SessionRun::peer)
                                 .distinct()
                                 .count())
-                .bytes("Received", one -> sum(one, SessionRun::bytesReceived))
-                .bytes("Sent", one -> sum(one, SessionRun::bytesSent))
-                .count("Files", one -> sum(one, SessionRun::filesReceived) + sum(one, SessionRun::filesSent))
-                .count("Retries", one -> sum(one, SessionRun::retries))
-                .text("Limited by", one -> Answer.limits(one, run));
+                .bytes("Received", operation -> sum(operation, SessionRun::bytesReceived))
+                .bytes("Sent", operation -> sum(operation, SessionRun::bytesSent))
+                .count(
+                        "Files",
+                        operation -> sum(operation, SessionRun::filesReceived) + sum(operation, SessionRun::filesSent))
+                .count("Retries", operation -> sum(operation, SessionRun::retries))
+                .text("Limited by", operation -> Answer.limits(operation, run));
         return HtmlTable.of(Amounts.count(run.operations().size(), "operation"), table);
     }
 

@@ -78,7 +78,7 @@ final class PlayJson {
             nodes.put(row.node(), new NodeInfo(location, row.before(), row.after(), tokens(row)));
         }
         this.positions = new Positions(Stream.concat(
-                        nodes.values().stream().flatMap(known -> known.tokens().stream()),
+                        nodes.values().stream().flatMap(info -> info.tokens().stream()),
                         run.nodes().stream().flatMap(node -> node.tokens().stream()))
                 .toList());
     }
@@ -103,7 +103,7 @@ final class PlayJson {
      */
     private List<Token> read(String tokens) {
         return nodes.values().stream()
-                .flatMap(known -> known.tokens().stream())
+                .flatMap(info -> info.tokens().stream())
                 .findFirst()
                 .map(EventJson::partitioner)
                 .map(partitioner -> read(partitioner, tokens))
@@ -233,7 +233,7 @@ final class PlayJson {
                 map(recording.operations(), this::played),
                 map(recording.sessions(), this::played),
                 map(recording.faults(), this::played),
-                map(recording.violations(), found -> played(found, live.isPresent())),
+                map(recording.violations(), violation -> played(violation, live.isPresent())),
                 unmet(),
                 beliefs(),
                 recording.livenessChanges().size() > MAX_LIVENESS_CHANGES,
@@ -279,15 +279,15 @@ final class PlayJson {
      * The last item has the node of the operation whose outcome the violation restates, if it does. Only a live page
      * needs the message, because a report has it in its header or its table of checks.
      */
-    private static List<?> played(RunEvent.InvariantViolated found, boolean isLive) {
-        boolean isOfOperation =
-                found.problem() == ViolationKind.OPERATION_OUTCOME || found.problem() == ViolationKind.OPERATION_HUNG;
+    private static List<?> played(RunEvent.InvariantViolated violation, boolean isLive) {
+        boolean isOfOperation = violation.problem() == ViolationKind.OPERATION_OUTCOME
+                || violation.problem() == ViolationKind.OPERATION_HUNG;
         return List.of(
-                found.at().toMillis(),
-                found.invariant(),
-                isLive ? found.detail() : "",
-                found.headline(),
-                isOfOperation ? found.nodes() : List.of());
+                violation.at().toMillis(),
+                violation.invariant(),
+                isLive ? violation.detail() : "",
+                violation.headline(),
+                isOfOperation ? violation.nodes() : List.of());
     }
 
     private static <T, R> List<R> map(Collection<T> items, Function<T, R> mapping) {
@@ -298,9 +298,10 @@ final class PlayJson {
     private long failedAt() {
         var expected = Checks.expectedViolations(run);
         var violated = recording.violations().stream()
-                .filter(found -> run.outcome() == RunResult.Verdict.PASSED || !expected.contains(found.invariant()))
+                .filter(violation ->
+                        run.outcome() == RunResult.Verdict.PASSED || !expected.contains(violation.invariant()))
                 .findFirst()
-                .map(found -> found.at().toMillis());
+                .map(violation -> violation.at().toMillis());
         var unmet = run.expectations().stream()
                 .filter(RunResult.ExpectationRun::failsRun)
                 .findFirst()
@@ -312,7 +313,7 @@ final class PlayJson {
     /** Returns the time, node and state of each state change, followed by the new tokens if the node has moved. */
     private List<List<?>> stateTuples() {
         var held = new LinkedHashMap<NodeId, List<Token>>();
-        nodes.forEach((node, known) -> held.put(node, sorted(known.tokens())));
+        nodes.forEach((node, info) -> held.put(node, sorted(info.tokens())));
         var tuples = new ArrayList<List<?>>();
         for (var state : states()) {
             var tuple =
@@ -367,14 +368,14 @@ final class PlayJson {
         return new CheckCount(held, held + failed, Checks.expectedViolations(run));
     }
 
-    private PlayedNode played(NodeId id, NodeInfo known) {
+    private PlayedNode played(NodeId id, NodeInfo info) {
         return new PlayedNode(
                 id,
-                places.indexOf(known.location()),
-                known.before().isPresent(),
-                positions.of(known.tokens()),
-                List.of(known.load(known.before()), known.load(known.after())),
-                List.of(known.owns(known.before()), known.owns(known.after())));
+                places.indexOf(info.location()),
+                info.before().isPresent(),
+                positions.of(info.tokens()),
+                List.of(info.load(info.before()), info.load(info.after())),
+                List.of(info.owns(info.before()), info.owns(info.after())));
     }
 
     /**
@@ -442,7 +443,10 @@ final class PlayJson {
         return new PlayedClients(
                 series.name(),
                 series.millis(),
-                map(series.intervals(), one -> List.of(one.start(), one.succeeded(), one.errors(), one.latencies())));
+                map(
+                        series.intervals(),
+                        interval -> List.of(
+                                interval.start(), interval.succeeded(), interval.errors(), interval.latencies())));
     }
 
     /** A crash is drawn only until its node is removed or replaced, because the node then no longer belongs to the ring. */

@@ -20,8 +20,8 @@ final class Positions {
 
     private final SortedMap<Token, Integer> ranks = new TreeMap<>();
 
-    Positions(Collection<Token> all) {
-        all.stream().sorted().distinct().forEach(token -> ranks.put(token, ranks.size()));
+    Positions(Collection<Token> tokens) {
+        tokens.stream().sorted().distinct().forEach(token -> ranks.put(token, ranks.size()));
     }
 
     /** Returns the positions of the tokens, encoded in Base64. */

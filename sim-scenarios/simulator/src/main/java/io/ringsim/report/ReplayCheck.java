@@ -48,7 +48,7 @@ public final class ReplayCheck implements RunListener, AutoCloseable {
                             ? Optional.of(lastTimestamp(file))
                             : Optional.empty());
         } catch (IOException unreadable) {
-            throw RunFolderException.badInput(file.toString(), "cannot be read", "run the scenario again");
+            throw RunFolderException.badInput(file.toString(), "cannot be read", "run the scenario again", unreadable);
         }
     }
 

@@ -107,7 +107,8 @@ final class RingPicture {
     private static Element label(Arc arc) {
         double x = x(arc.middle(), LABEL_RADIUS);
         double fromMiddle = x - WIDTH / 2.0;
-        String anchor = Math.abs(fromMiddle) < 20 ? "middle" : fromMiddle > 0 ? "start" : "end";
+        String sideAnchor = fromMiddle > 0 ? "start" : "end";
+        String anchor = Math.abs(fromMiddle) < 20 ? "middle" : sideAnchor;
         return element("text")
                 .with("x", x)
                 .with("y", y(arc.middle(), LABEL_RADIUS) + 4)

@@ -50,9 +50,9 @@ public record RunDiff(long events, Optional<Divergence> first, Optional<Divergen
         return Files.newBufferedReader(file);
     }
 
-    private static boolean isReplay(StoredRun one, StoredRun other) {
-        var lock = lock(one);
-        return one.result().seed() == other.result().seed() && lock != null && lock.equals(lock(other));
+    private static boolean isReplay(StoredRun first, StoredRun second) {
+        var lock = lock(first);
+        return first.result().seed() == second.result().seed() && lock != null && lock.equals(lock(second));
     }
 
     private static @Nullable String lock(StoredRun run) {

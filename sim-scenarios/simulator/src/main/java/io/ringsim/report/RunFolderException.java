@@ -6,6 +6,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown when a run folder or a report cannot be written or read. The message gives the path, the problem and a remedy.
@@ -17,8 +18,8 @@ public final class RunFolderException extends RuntimeException {
 
     private final int exitCode;
 
-    private RunFolderException(int exitCode, String place, String problem, String remedy) {
-        super(place + ": " + problem + "; " + remedy, null, false, false);
+    private RunFolderException(int exitCode, String place, String problem, String remedy, @Nullable Throwable cause) {
+        super(place + ": " + problem + "; " + remedy, cause, false, false);
         this.exitCode = exitCode;
     }
 
@@ -45,12 +46,20 @@ public final class RunFolderException extends RuntimeException {
     }
 
     static RunFolderException environment(Path place, String problem, String remedy) {
-        return new RunFolderException(ENVIRONMENT, place.toString(), problem, remedy);
+        return new RunFolderException(ENVIRONMENT, place.toString(), problem, remedy, null);
+    }
+
+    static RunFolderException environment(Path place, String problem, String remedy, Throwable cause) {
+        return new RunFolderException(ENVIRONMENT, place.toString(), problem, remedy, cause);
     }
 
     /** Returns an exception for a path that is not a run folder, or for a corrupt run folder. */
     static RunFolderException badInput(String place, String problem, String remedy) {
-        return new RunFolderException(BAD_INPUT, place, problem, remedy);
+        return new RunFolderException(BAD_INPUT, place, problem, remedy, null);
+    }
+
+    static RunFolderException badInput(String place, String problem, String remedy, Throwable cause) {
+        return new RunFolderException(BAD_INPUT, place, problem, remedy, cause);
     }
 
     /** Returns the exit code for the command: 5 for an environment error, or 2 for invalid input. */

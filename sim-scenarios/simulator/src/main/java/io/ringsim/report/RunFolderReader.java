@@ -81,7 +81,7 @@ final class RunFolderReader {
                 throw RunFolderException.badInput(path.toString(), "cannot be resolved", REMEDY);
             }
         } catch (IOException unreadable) {
-            throw RunFolderException.badInput(path.toString(), "cannot be resolved", REMEDY);
+            throw RunFolderException.badInput(path.toString(), "cannot be resolved", REMEDY, unreadable);
         }
         if (Files.isRegularFile(path)) {
             Path parent = path.getParent();

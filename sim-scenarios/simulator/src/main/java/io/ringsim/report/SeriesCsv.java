@@ -39,16 +39,17 @@ final class SeriesCsv {
         Map<String, List<Double>> values = new LinkedHashMap<>();
         try {
             for (int column = 1; column < rows.get(0).length; column++) {
-                var own = new ArrayList<Double>();
+                var columnValues = new ArrayList<Double>();
                 for (var row : rows.subList(1, rows.size())) {
-                    own.add(row[column].isEmpty() ? Double.NaN : Double.parseDouble(row[column]));
+                    columnValues.add(row[column].isEmpty() ? Double.NaN : Double.parseDouble(row[column]));
                 }
-                values.put(rows.get(0)[column], own);
+                values.put(rows.get(0)[column], columnValues);
             }
             return new TimeSeries(
                     Duration.ofSeconds(rows.size() > 2 ? Long.parseLong(rows.get(2)[0]) : 1), values, disks);
         } catch (NumberFormatException | IndexOutOfBoundsException damaged) {
-            throw RunFolderException.badInput(file, "is not a table of numbers", "delete the file, or repeat the run");
+            throw RunFolderException.badInput(
+                    file, "is not a table of numbers", "delete the file, or repeat the run", damaged);
         }
     }
 
@@ -79,7 +80,8 @@ final class SeriesCsv {
                                     .toList()))
                     .toList();
         } catch (NumberFormatException | IndexOutOfBoundsException damaged) {
-            throw RunFolderException.badInput(file, "is not a table of numbers", "delete the file, or repeat the run");
+            throw RunFolderException.badInput(
+                    file, "is not a table of numbers", "delete the file, or repeat the run", damaged);
         }
     }
 }

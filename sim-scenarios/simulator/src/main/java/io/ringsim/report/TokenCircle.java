@@ -118,7 +118,8 @@ final class TokenCircle {
         for (int i = 0; i < places.size(); i++) {
             double to = turn(places, i);
             double from = turn(places, (i + places.size() - 1) % places.size());
-            arcs.add(new Arc(places.get(i).node(), from, from < to ? to : i == 0 ? to + 1 : from));
+            double wrappedTo = i == 0 ? to + 1 : from;
+            arcs.add(new Arc(places.get(i).node(), from, from < to ? to : wrappedTo));
         }
         return arcs;
     }

@@ -42,10 +42,9 @@ final class TraceDiagram {
 
     private static Row arrow(TracedMessage message, boolean showsContent) {
         boolean isClean = message.trouble().isEmpty();
-
-        var style = message.isRetry() || message.verb().equals("SESSION_FAILED")
-                ? Style.FAILED
-                : isClean ? Style.NORMAL : Style.LATE;
+        boolean hasFailed = message.isRetry() || message.verb().equals("SESSION_FAILED");
+        var deliveryStyle = isClean ? Style.NORMAL : Style.LATE;
+        var style = hasFailed ? Style.FAILED : deliveryStyle;
         return new Row(
                 Amounts.timestamp(message.sent()),
                 message.from().value(),

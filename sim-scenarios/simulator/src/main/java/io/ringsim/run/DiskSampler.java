@@ -108,9 +108,10 @@ final class DiskSampler implements DiskGauges.Source {
                     node.capacity().orElse(Long.MAX_VALUE),
                     ring.clock().nanos(),
                     usage);
-            var own = samples.computeIfAbsent(node.id(), any -> new ArrayList<>());
-            if (own.isEmpty() || !own.get(own.size() - 1).usage().equals(usage)) {
-                own.add(level);
+            var nodeSamples = samples.computeIfAbsent(node.id(), any -> new ArrayList<>());
+            if (nodeSamples.isEmpty()
+                    || !nodeSamples.get(nodeSamples.size() - 1).usage().equals(usage)) {
+                nodeSamples.add(level);
             }
             if (node.isPresent()) {
                 present.add(level);
@@ -153,8 +154,8 @@ final class DiskSampler implements DiskGauges.Source {
         }
         long window = 1 + (end - origin) / Math.max(WINDOWS_MIN, Math.min(WINDOWS_MAX, ROWS_MAX / samples.size()));
         var rows = new ArrayList<DiskRow>();
-        samples.forEach((node, own) ->
-                addRows(own, withGrowingCopies(forecasts.getOrDefault(node, List.of()), window), window, rows));
+        samples.forEach((node, nodeSamples) ->
+                addRows(nodeSamples, withGrowingCopies(forecasts.getOrDefault(node, List.of()), window), window, rows));
         return rows;
     }
 
@@ -190,7 +191,7 @@ final class DiskSampler implements DiskGauges.Source {
 
     /** Adds the rows of one node: for each window with a change, the highest use in it, and then the use that it leaves. */
     private void addRows(List<Level> sampled, List<Level> forecast, long window, List<DiskRow> rows) {
-        var all = new ArrayList<>(forecast);
+        var levels = new ArrayList<>(forecast);
         // The samples lack the copies of the forecast's compactions, so they count only where none is running.
         var forecastAt = new TreeMap<Long, DiskUsage>(Collections.singletonMap(Long.MIN_VALUE, DiskUsage.NONE));
         forecast.forEach(level -> forecastAt.put(level.nanos(), level.usage()));
@@ -198,12 +199,12 @@ final class DiskSampler implements DiskGauges.Source {
             var expected =
                     Objects.requireNonNull(forecastAt.floorEntry(level.nanos())).getValue();
             if (expected.compaction() == 0 || level.bytes() == 0 || level.bytes() > expected.bytes()) {
-                all.add(level);
+                levels.add(level);
             }
         }
-        all.sort(Comparator.comparingLong(Level::nanos));
+        levels.sort(Comparator.comparingLong(Level::nanos));
         var byWindow = new TreeMap<Long, DiskUsage>();
-        for (var level : all) {
+        for (var level : levels) {
             long index = timeOf(level).toNanos() / window;
             byWindow.merge(index, level.usage(), DiskUsage::max);
             byWindow.put(index + 1, level.usage());

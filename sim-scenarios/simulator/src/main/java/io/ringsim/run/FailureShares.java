@@ -42,11 +42,13 @@ record FailureShares(TrafficRouter router, boolean isWrite, Map<Group, Navigable
                 return "";
             }
             var replicas = targets.replicas();
-            int asked = Collections.disjoint(indispensable, targets.contacts())
+            int contactedCount = Collections.disjoint(indispensable, targets.contacts())
                     ? replicas.size()
                     : targets.contacts().size();
             var responses = new long[replicas.size()];
-            Arrays.setAll(responses, i -> i >= asked || late.contains(replicas.get(i)) ? RequestConditions.NEVER : 0);
+            Arrays.setAll(
+                    responses,
+                    i -> i >= contactedCount || late.contains(replicas.get(i)) ? RequestConditions.NEVER : 0);
             return targets.completion(responses) == 0 ? "" : TIMEOUT;
         }
     }

@@ -60,15 +60,18 @@ final class FaultInjector implements InjectionContext {
 
         @Override
         public Optional<Duration> ended() {
-            return pending > 0 || faults.stream().anyMatch(one -> one.ended.isEmpty())
+            return pending > 0 || faults.stream().anyMatch(injected -> injected.ended.isEmpty())
                     ? Optional.empty()
-                    : Stream.concat(Stream.of(lastInjection), faults.stream().flatMap(one -> one.ended.stream()))
+                    : Stream.concat(
+                                    Stream.of(lastInjection),
+                                    faults.stream().flatMap(injected -> injected.ended.stream()))
                             .max(Comparator.naturalOrder());
         }
 
         @Override
         public boolean isFinished() {
-            return pending == 0 && faults.stream().allMatch(one -> one.ended.isPresent() || one.endsAt.isEmpty());
+            return pending == 0
+                    && faults.stream().allMatch(injected -> injected.ended.isPresent() || injected.endsAt.isEmpty());
         }
     }
 
@@ -158,10 +161,11 @@ final class FaultInjector implements InjectionContext {
         var before = active();
         ring.endShortcuts();
         fault.inject(this);
-        var started = active.stream().filter(one -> !before.contains(one)).toList();
+        var started =
+                active.stream().filter(injected -> !before.contains(injected)).toList();
         return delay -> {
             fault.lasting(delay); // rejects a fault that its handle cannot end
-            started.forEach(one -> end(one, delay));
+            started.forEach(injected -> end(injected, delay));
         };
     }
 
@@ -179,19 +183,19 @@ final class FaultInjector implements InjectionContext {
     public void recordStart(Fault fault, String detail, Optional<Duration> duration, Runnable end) {
         var start = new FaultStarted(
                 ring.now(), fault.name(), detail, fault.target(), fault.impact(), Fault.Injection.LASTING);
-        var one = new ActiveFault(fault, start, history.began(start, fault.linkSet(), fault.delay()), end);
-        active.add(one);
-        currentStep.faults.add(one);
+        var injected = new ActiveFault(fault, start, history.began(start, fault.linkSet(), fault.delay()), end);
+        active.add(injected);
+        currentStep.faults.add(injected);
         lastChange = ring.now();
         log.faultBegan(start);
-        duration.ifPresent(length -> endAfter(one, length));
+        duration.ifPresent(length -> endAfter(injected, length));
     }
 
     /** Schedules the end of a fault, in place of any end that was scheduled before. */
-    private void endAfter(ActiveFault one, Duration delay) {
+    private void endAfter(ActiveFault injected, Duration delay) {
         var time = ring.now().plus(delay);
-        one.endsAt = Optional.of(time);
-        agenda.at(time, () -> one.endsAt.filter(time::equals).ifPresent(due -> end(one)));
+        injected.endsAt = Optional.of(time);
+        agenda.at(time, () -> injected.endsAt.filter(time::equals).ifPresent(due -> end(injected)));
     }
 
     /** Returns a snapshot of the active faults, oldest first. */
@@ -203,9 +207,9 @@ final class FaultInjector implements InjectionContext {
     @Override
     @SuppressWarnings("ReferenceEquality")
     public void recordMatch(Fault fault) {
-        for (var one : active) {
-            if (one.fault == fault) {
-                history.matched(one.period);
+        for (var injected : active) {
+            if (injected.fault == fault) {
+                history.matched(injected.period);
             }
         }
     }
@@ -225,28 +229,29 @@ final class FaultInjector implements InjectionContext {
 
     @Override
     public boolean end(Predicate<Fault> filter) {
-        var matching = active.stream().filter(one -> filter.test(one.fault)).toList();
+        var matching =
+                active.stream().filter(injected -> filter.test(injected.fault)).toList();
         matching.forEach(this::end);
         return !matching.isEmpty();
     }
 
     /** Ends a fault after a delay, or immediately if the delay is zero. */
-    void end(ActiveFault one, Duration delay) {
+    void end(ActiveFault injected, Duration delay) {
         if (delay.isZero()) {
-            end(one);
+            end(injected);
         } else {
-            endAfter(one, delay);
+            endAfter(injected, delay);
         }
     }
 
-    private void end(ActiveFault one) {
-        if (active.remove(one)) {
+    private void end(ActiveFault injected) {
+        if (active.remove(injected)) {
             ring.steadyState().end();
-            one.ended = Optional.of(ring.now());
-            history.cleared(one.period);
-            one.end.run();
+            injected.ended = Optional.of(ring.now());
+            history.cleared(injected.period);
+            injected.end.run();
             lastChange = ring.now();
-            log.faultEnded(ring.now(), one.start);
+            log.faultEnded(ring.now(), injected.start);
         }
     }
 
@@ -267,7 +272,7 @@ final class FaultInjector implements InjectionContext {
 
     /** Returns whether an active fault matches the predicate. */
     boolean isActive(Predicate<Fault> filter) {
-        return active.stream().anyMatch(one -> filter.test(one.fault));
+        return active.stream().anyMatch(injected -> filter.test(injected.fault));
     }
 
     /**
@@ -277,17 +282,17 @@ final class FaultInjector implements InjectionContext {
      */
     List<RequestConditions.LinkFault> onLinks(Duration horizon) {
         var faults = new ArrayList<RequestConditions.LinkFault>();
-        for (var one : active) {
-            long left = one.endsAt
+        for (var injected : active) {
+            long left = injected.endsAt
                     .map(end -> end.minus(ring.now()))
                     .filter(time -> time.compareTo(horizon) <= 0)
                     .map(Duration::toNanos)
                     .orElse(RequestConditions.NEVER);
-            switch (one.period.isActive() ? one.fault.impact() : Impact.NONE) {
+            switch (injected.period.isActive() ? injected.fault.impact() : Impact.NONE) {
                 case PAUSED, PARTITION, HOLD ->
-                    faults.add(new RequestConditions.LinkFault(one.fault, one.period.links(), left));
+                    faults.add(new RequestConditions.LinkFault(injected.fault, injected.period.links(), left));
                 case LOSS, DELAY, BANDWIDTH, REQUEST_MESSAGES ->
-                    faults.add(new RequestConditions.LinkFault(one.fault, one.period.links(), 0));
+                    faults.add(new RequestConditions.LinkFault(injected.fault, injected.period.links(), 0));
                 default -> {}
             }
         }
@@ -296,7 +301,7 @@ final class FaultInjector implements InjectionContext {
 
     /** Returns whether an active fault will end by itself. */
     boolean isAnyEndScheduled() {
-        return pending > 0 || active.stream().anyMatch(one -> one.endsAt.isPresent());
+        return pending > 0 || active.stream().anyMatch(injected -> injected.endsAt.isPresent());
     }
 
     /** Returns the time at which a fault last started or ended. */
@@ -307,9 +312,9 @@ final class FaultInjector implements InjectionContext {
     /** Logs the end of the faults that are still active when the run ends. */
     void close() {
         end(Fault::reportsAtEnd);
-        for (var one : active) {
-            history.cleared(one.period);
-            log.faultEnded(ring.now(), one.start);
+        for (var injected : active) {
+            history.cleared(injected.period);
+            log.faultEnded(ring.now(), injected.start);
         }
         active.clear();
     }

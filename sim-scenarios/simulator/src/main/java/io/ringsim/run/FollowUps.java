@@ -109,8 +109,8 @@ final class FollowUps {
     private boolean wasRemoved(NodeId node) {
         return !ring.node(node).isRunning()
                 && ring.operations().stream()
-                        .anyMatch(
-                                each -> each.is(RemoveNode.class) && each.node().equals(node) && each.isCompleted());
+                        .anyMatch(removal ->
+                                removal.is(RemoveNode.class) && removal.node().equals(node) && removal.isCompleted());
     }
 
     /**
@@ -118,12 +118,12 @@ final class FollowUps {
      * steps are returned only once.
      */
     List<Added> lastRepairs() {
-        var all = ring.design().keyspaces().stream().map(Keyspace::name).toList();
+        var keyspaces = ring.design().keyspaces().stream().map(Keyspace::name).toList();
         // A repair of the other keyspaces would hide their losses from the checks.
-        var affected = all.stream()
+        var affected = keyspaces.stream()
                 .filter(name -> doubtfulOperations.stream().anyMatch(operation -> operation.concerns(name)))
                 .toList();
-        var only = affected.equals(all) ? new String[0] : affected.toArray(String[]::new);
+        var only = affected.equals(keyspaces) ? new String[0] : affected.toArray(String[]::new);
         var steps = doubtful.stream()
                 .flatMap(step -> ring.nodes().stream()
                         .filter(node -> node.isRunning() && node.mode() == Mode.NORMAL)

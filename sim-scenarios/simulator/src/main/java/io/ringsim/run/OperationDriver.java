@@ -353,7 +353,8 @@ final class OperationDriver implements RingObserver {
             // rejected before peers saw the new generation, which would overwrite their state of the old one
             mode.filter(Mode.STARTING::equals)
                     .ifPresent(any -> prepareRetry(new Crash(failed.node(), Optional.empty()), failed.node()));
-        } else if (mode.filter(is -> is == Mode.JOINING || (is == Mode.STARTING && hasBegunToJoin(failed)))
+        } else if (mode.filter(
+                        current -> current == Mode.JOINING || (current == Mode.STARTING && hasBegunToJoin(failed)))
                 .isPresent()) {
             stopped.add(failed.node());
             prepareRetry(new Crash(failed.node(), Optional.empty()), failed.node());
@@ -369,8 +370,9 @@ final class OperationDriver implements RingObserver {
     private boolean hasBegunToJoin(OperatorAction failed) {
         return ring.node(failed.node()).disk().stage() != NodeRecord.Stage.COMPLETED
                 && ring.operations().stream()
-                        .anyMatch(each ->
-                                each.is(Bootstrap.class) && each.node().equals(failed.node()) && each.isBegun());
+                        .anyMatch(tracked -> tracked.is(Bootstrap.class)
+                                && tracked.node().equals(failed.node())
+                                && tracked.isBegun());
     }
 
     /** Returns whether a move of the node has failed that the metadata log does not hold, so that only a restart undoes it. */

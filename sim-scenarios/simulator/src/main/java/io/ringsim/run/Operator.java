@@ -62,33 +62,24 @@ final class Operator {
                 && requested.request().isRunByAnotherNode()) {
             return requestFromPeer(requested);
         }
-        var known = find(operation.node());
+        var existing = find(operation.node());
         if (operation instanceof OperatorAction.Replace replace) {
-            return replace(replace, known);
+            return replace(replace, existing);
         }
-        if (known.isPresent() && !known.get().isRunning()) {
+        if (existing.isPresent() && !existing.get().isRunning()) {
             return refused(
                     operation, Cause.NODE_DOWN, Refusal.down(operation.node()).reason());
         }
-        if (known.isEmpty() && !(operation instanceof OperatorAction.Bootstrap)) {
+        if (existing.isEmpty() && !(operation instanceof OperatorAction.Bootstrap)) {
             return refused(operation, Cause.NOT_A_MEMBER, "node " + operation.node() + " does not exist yet");
         }
         if (operation instanceof OperatorAction.Bootstrap bootstrap) {
             if (allocatesItself(bootstrap)) {
-                return known.orElseGet(() -> ring.add(bootstrap.node(), bootstrap.location(), List.of()))
+                return existing.orElseGet(() -> ring.add(bootstrap.node(), bootstrap.location(), List.of()))
                         .operate(withAllocation(bootstrap));
             }
             try {
-                if (known.isEmpty()) {
-                    ring.add(
-                            bootstrap.node(),
-                            bootstrap.location(),
-                            joiners.computeIfAbsent(bootstrap.node(), any -> allocate(bootstrap)));
-                } else if (allocated.contains(bootstrap.node()) && wasRefused(known.get())) {
-                    // A refused node has saved no tokens, and another node may have taken them since.
-                    known.get().setTokens(allocate(bootstrap));
-                    joiners.put(bootstrap.node(), known.get().tokens());
-                }
+                assignTokens(bootstrap, existing);
             } catch (CassandraTokenAllocator.Rejected rejected) {
                 return refused(operation, Cause.INVALID_REQUEST, String.valueOf(rejected.getMessage()));
             }
@@ -100,6 +91,20 @@ final class Operator {
         return node.operate(operation.request(joiners).orElseGet(node::resumption));
     }
 
+    /** Adds a new node with its tokens, or allocates tokens again for a node whose bootstrap was refused. */
+    private void assignTokens(OperatorAction.Bootstrap bootstrap, Optional<RunningNode> existing) {
+        if (existing.isEmpty()) {
+            ring.add(
+                    bootstrap.node(),
+                    bootstrap.location(),
+                    joiners.computeIfAbsent(bootstrap.node(), any -> allocate(bootstrap)));
+        } else if (allocated.contains(bootstrap.node()) && wasRefused(existing.get())) {
+            // A refused node has saved no tokens, and another node may have taken them since.
+            existing.get().setTokens(allocate(bootstrap));
+            joiners.put(bootstrap.node(), existing.get().tokens());
+        }
+    }
+
     /**
      * Returns whether the operation's goal has been reached, regardless of the outcome of earlier attempts.
      *
@@ -107,7 +112,7 @@ final class Operator {
      */
     boolean isDone(OperatorAction operation, Optional<TokenRing> members) {
         Predicate<NodeId> isOutside =
-                node -> members.filter(known -> !known.isMember(node)).isPresent();
+                node -> members.filter(tokenRing -> !tokenRing.isMember(node)).isPresent();
         if (operation.evicts()) {
             return isOutside.test(operation.node());
         }
@@ -137,7 +142,7 @@ final class Operator {
         var mode = find(operation.node()).map(RunningNode::mode);
         boolean joins = operation instanceof OperatorAction.Bootstrap || operation instanceof OperatorAction.Replace;
         return joins
-                ? mode.filter(is -> is == Mode.NORMAL || is == Mode.DECOMMISSIONED)
+                ? mode.filter(current -> current == Mode.NORMAL || current == Mode.DECOMMISSIONED)
                         .isPresent()
                 : find(operation.node())
                         .filter(node -> node.mode().hasLeft() || !node.isPresent())
@@ -158,16 +163,16 @@ final class Operator {
      * Starts a replacement: either restarts the dead node with an empty disk, or adds a new node with the dead node's
      * tokens.
      */
-    private TrackedOperation replace(OperatorAction.Replace replace, Optional<RunningNode> known) {
+    private TrackedOperation replace(OperatorAction.Replace replace, Optional<RunningNode> existing) {
         if (find(replace.dead()).isEmpty()) {
             return refused(replace, Cause.NOT_A_MEMBER, "node " + replace.dead() + " does not exist yet");
         }
         ring.newTokens().setOrigin(replace.node(), Launch.TokenOrigin.REPLACED);
-        if (replace.isSameNode() && known.isPresent() && !known.get().isRunning()) {
-            known.get().loseDisk();
-            known.get().restart();
+        if (replace.isSameNode() && existing.isPresent() && !existing.get().isRunning()) {
+            existing.get().loseDisk();
+            existing.get().restart();
         }
-        var node = known.orElseGet(() -> ring.add(
+        var node = existing.orElseGet(() -> ring.add(
                 replace.node(), replace.location(), ring.node(replace.dead()).tokens()));
         return node.isRunning()
                 ? node.replace(replace.dead().value())

@@ -137,7 +137,7 @@ final class PlacementLog {
                     .orElse(null);
         }
         var state = Optional.ofNullable(referenceNode).flatMap(ring::peek);
-        state.ifPresent(known -> place(known.knowledge().view().ring(), known.keyspaces()));
+        state.ifPresent(nodeState -> place(nodeState.knowledge().view().ring(), nodeState.keyspaces()));
         if (areDisksDue && members != null) {
             areDisksDue = false;
             readDisks(members);

@@ -66,9 +66,10 @@ record ReplicaDelay(
 
     /** Returns the time on the CPU and the disk. */
     long service(long requestNanos, double cpuDraw, double diskDraw) {
-        return rejects
-                ? RequestConditions.NEVER
-                : cpu.nanos(cpuDraw, requestNanos * cpuFactor) + (diskNanos > 0 ? disk.nanos(diskDraw, diskNanos) : 0);
+        if (rejects) {
+            return RequestConditions.NEVER;
+        }
+        return cpu.nanos(cpuDraw, requestNanos * cpuFactor) + (diskNanos > 0 ? disk.nanos(diskDraw, diskNanos) : 0);
     }
 
     /** Returns the wait of one incoming and one outgoing message at the network interface. */

@@ -64,9 +64,9 @@ record RequestConditions(SortedMap<NodeId, Set<NodeId>> coordinators, Set<NodeId
     /** Returns the time for which a node stays paused. */
     long paused(NodeId node) {
         long longest = 0;
-        for (var one : faults) {
-            if (one.fault instanceof Pause pause && pause.node().equals(node)) {
-                longest = Math.max(longest, one.blocked);
+        for (var active : faults) {
+            if (active.fault instanceof Pause pause && pause.node().equals(node)) {
+                longest = Math.max(longest, active.blocked);
             }
         }
         return longest;
@@ -78,10 +78,11 @@ record RequestConditions(SortedMap<NodeId, Set<NodeId>> coordinators, Set<NodeId
             return NEVER;
         }
         long longest = 0;
-        for (var one : faults) {
-            boolean isOnLink = one.links.contains(coordinator, replica) || one.links.contains(replica, coordinator);
+        for (var active : faults) {
+            boolean isOnLink =
+                    active.links.contains(coordinator, replica) || active.links.contains(replica, coordinator);
             if (isOnLink && !coordinator.equals(replica)) {
-                longest = Math.max(longest, one.blocked - paused(coordinator));
+                longest = Math.max(longest, active.blocked - paused(coordinator));
             }
         }
         return longest;
@@ -90,8 +91,8 @@ record RequestConditions(SortedMap<NodeId, Set<NodeId>> coordinators, Set<NodeId
     /** Returns the time that a message takes under the faults, given its time without them. */
     long transit(NodeId from, NodeId to, Verb verb, long usual, Randomness random) {
         long nanos = usual;
-        for (var one : faults) {
-            if (one.fault instanceof MessageFault fault && one.links.contains(from, to)) {
+        for (var active : faults) {
+            if (active.fault instanceof MessageFault fault && active.links.contains(from, to)) {
                 if (fault.selector().isEmpty()) {
                     nanos = Math.max(nanos, fault.delay().toNanos());
                 } else if (fault.selector().get().affectsDeclared(verb) && random.withProbability(fault.rate())) {

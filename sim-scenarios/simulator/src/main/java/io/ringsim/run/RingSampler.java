@@ -164,11 +164,13 @@ final class RingSampler implements RingObserver {
     private void sampleReplicas() {
         if (ring.endedOperations() > endedOperations) {
             endedOperations = ring.endedOperations();
-            var all = ring.operations();
-            for (int i = seenOperations.nextClearBit(0); i < all.size(); i = seenOperations.nextClearBit(i + 1)) {
-                if (all.get(i).isDone()) {
+            var operations = ring.operations();
+            for (int i = seenOperations.nextClearBit(0);
+                    i < operations.size();
+                    i = seenOperations.nextClearBit(i + 1)) {
+                if (operations.get(i).isDone()) {
                     seenOperations.set(i);
-                    placement.onOperationEnded(all.get(i));
+                    placement.onOperationEnded(operations.get(i));
                 }
             }
         }

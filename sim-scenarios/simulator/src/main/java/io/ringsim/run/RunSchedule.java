@@ -36,15 +36,15 @@ final class RunSchedule {
 
     /** Runs all due tasks, and returns whether there were any. */
     boolean runDue(Duration now) {
-        boolean any = false;
+        boolean hasRun = false;
         while (true) {
             var entry = entries.peek();
             if (entry == null || entry.at().compareTo(now) > 0) {
-                return any;
+                return hasRun;
             }
             entries.remove();
             entry.task().run();
-            any = true;
+            hasRun = true;
         }
     }
 }

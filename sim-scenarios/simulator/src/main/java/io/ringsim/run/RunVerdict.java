@@ -134,9 +134,8 @@ final class RunVerdict {
                 .or(() -> firstFailure(expectations))
                 .or(() -> limit.isPresent() ? Optional.empty() : untriggeredStep());
         var reason = failure.map(Failure::reason).or(() -> limit.map(reached -> reached.reason() + open(findings)));
-        var verdict = failure.isPresent()
-                ? RunResult.Verdict.FAILED
-                : limit.isPresent() ? RunResult.Verdict.UNDECIDED : RunResult.Verdict.PASSED;
+        var verdictWithoutFailure = limit.isPresent() ? RunResult.Verdict.UNDECIDED : RunResult.Verdict.PASSED;
+        var verdict = failure.isPresent() ? RunResult.Verdict.FAILED : verdictWithoutFailure;
         var result = result(
                 verdict,
                 reason.orElse(""),
@@ -167,7 +166,8 @@ final class RunVerdict {
         var metrics = new LinkedHashMap<String, Double>();
         // The end of the run may have cut steps short, and their times would make a failure look fast.
         boolean isCutShort = result.earlyEnd().isPresent()
-                || result.operations().stream().anyMatch(one -> one.outcome() == Expectation.Outcome.UNFINISHED);
+                || result.operations().stream()
+                        .anyMatch(operation -> operation.outcome() == Expectation.Outcome.UNFINISHED);
         table.values(measurements).forEach((metric, value) -> {
             if (!isCutShort || !table.includesRunningSteps(metric)) {
                 metrics.put(metric.column(), value);
@@ -371,7 +371,7 @@ final class RunVerdict {
         }
         var table = parts.measurements().table();
         boolean isTooFull = parts.scenario().expect().stream()
-                .anyMatch(one -> one instanceof MetricThreshold threshold
+                .anyMatch(expectation -> expectation instanceof MetricThreshold threshold
                         && threshold.min().isEmpty()
                         && threshold.bound(table).ofDiskSpace()
                         && threshold.bound(table).expectation().equals(failed.name()));

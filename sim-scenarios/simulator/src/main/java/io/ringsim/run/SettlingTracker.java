@@ -61,14 +61,12 @@ final class SettlingTracker {
     }
 
     void retried(Step step) {
-        retries.removeIf(one -> one.step().equals(step));
+        retries.removeIf(retry -> retry.step().equals(step));
     }
 
     /** Returns the time since which no fault has been active and no timed step pending, or empty if either still is. */
     Optional<Duration> faultFreeSince() {
-        return pendingSteps > 0
-                ? Optional.empty()
-                : faults.faultFreeSince().map(since -> since.compareTo(lastStep) > 0 ? since : lastStep);
+        return pendingSteps > 0 ? Optional.empty() : faults.faultFreeSince().map(this::notBeforeLastStep);
     }
 
     /**
@@ -78,7 +76,11 @@ final class SettlingTracker {
     Optional<Duration> undisturbedSince() {
         return pendingSteps > 0 || faults.isAnyEndScheduled()
                 ? Optional.empty()
-                : Optional.of(faults.lastChange().compareTo(lastStep) > 0 ? faults.lastChange() : lastStep);
+                : Optional.of(notBeforeLastStep(faults.lastChange()));
+    }
+
+    private Duration notBeforeLastStep(Duration time) {
+        return time.compareTo(lastStep) > 0 ? time : lastStep;
     }
 
     /**
@@ -118,7 +120,7 @@ final class SettlingTracker {
     List<String> unsettled() {
         var open = new ArrayList<String>();
         ring.unfinishedOperations().forEach(operation -> open.add(waiting(operation)));
-        retries.forEach(one -> open.add(one.step().action().name() + " has not completed: " + one.reason()));
+        retries.forEach(retry -> open.add(retry.step().action().name() + " has not completed: " + retry.reason()));
         ring.nodes().stream().filter(RunningNode::startsAgain).forEach(node -> open.add(node + " cannot start"));
         ring.deliverPending();
         open.addAll(RingInvariants.problems(RingInvariants.viewsAgree(ring)));

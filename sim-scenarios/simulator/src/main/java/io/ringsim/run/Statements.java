@@ -238,8 +238,8 @@ final class Statements {
     private StatementAttempt.Row row(TableId table, int id, NodeId via, long timestamp) {
         var bytes = Bytes.wrap(ByteBuffer.allocate(Integer.BYTES).putInt(id).array());
         var key = Key.of(ring.design().partitioner(), bytes);
-        var known = ring.find(via).flatMap(ring::peek).map(Node.State::knowledge);
-        var replication = known
+        var knowledge = ring.find(via).flatMap(ring::peek).map(Node.State::knowledge);
+        var replication = knowledge
                 .map(RingKnowledge::keyspaces)
                 .orElse(ring.design().keyspaces())
                 .stream()
@@ -247,7 +247,8 @@ final class Statements {
                 .map(Keyspace::replication)
                 .findFirst()
                 .orElse(ring.design().keyspaces().get(0).replication());
-        var sentTo = known.map(RingKnowledge::view)
+        var sentTo = knowledge
+                .map(RingKnowledge::view)
                 .filter(view -> view.ring().size() > 0)
                 .map(view -> view.writeTargets(replication, key.token()))
                 .orElse(List.of());

@@ -93,8 +93,8 @@ final class StepScheduler implements RunListener.Timeline {
     void amend(List<Step> amended) {
         Set<Step> added = Collections.newSetFromMap(new IdentityHashMap<>());
         added.addAll(amended);
-        int known = steps.size();
-        for (int i = 0; i < known; i++) {
+        int previousCount = steps.size();
+        for (int i = 0; i < previousCount; i++) {
             if (!begun.get(i) && !added.contains(steps.get(i))) {
                 cancel(i);
             }
@@ -102,7 +102,7 @@ final class StepScheduler implements RunListener.Timeline {
         steps.forEach(added::remove);
         amended.stream().filter(added::contains).forEach(steps::add);
         order = new StepOrder(steps);
-        awaitTriggersFrom(known);
+        awaitTriggersFrom(previousCount);
     }
 
     private void cancel(int index) {

@@ -208,7 +208,7 @@ final class TimelinePhase {
 
     private void checkPendingRanges(NodeId mover) {
         var collisions = RingInvariants.tokenCollisions(ring).stream()
-                .filter(found -> found.nodes().contains(mover))
+                .filter(violation -> violation.nodes().contains(mover))
                 .toList();
         if (!collisions.isEmpty()) {
             // The run continues, to show what becomes of the two nodes.

@@ -58,20 +58,14 @@ final class TrafficMeter {
                 .mapToDouble(table -> table.traffic().reads().peak()
                         + table.traffic().writes().peak())
                 .sum();
-        boolean losesMessages = scenario.timeline().stream()
-                .anyMatch(
-                        step -> step.action() instanceof MessageFault fault && fault.kind() == MessageFault.Kind.LOSS);
-        boolean needsFarTail = scenario.expect().stream()
-                .anyMatch(
-                        one -> one instanceof MetricThreshold threshold && (losesMessages || threshold.isOfFarTail()));
+        int tailFactor = needsFarTail(scenario) ? FAR_TAIL_FACTOR : 1;
         for (var table : tables) {
             for (var type : List.of(RequestType.READ, RequestType.WRITE)) {
                 var rate = type.isWrite()
                         ? table.traffic().writes()
                         : table.traffic().reads();
                 if (rate.peak() > 0) {
-                    int size = Math.max(SAMPLE_SIZE_MIN, (int) (SAMPLE_SIZE * rate.peak() / total))
-                            * (needsFarTail ? FAR_TAIL_FACTOR : 1);
+                    int size = Math.max(SAMPLE_SIZE_MIN, (int) (SAMPLE_SIZE * rate.peak() / total)) * tailFactor;
                     flows.add(new TrafficOutcomes(ring, table, type, rate, size, timeout));
                 }
             }
@@ -82,6 +76,15 @@ final class TrafficMeter {
             log.faults().beforeChange(() -> measureWithin(1));
             scheduleLog();
         }
+    }
+
+    private static boolean needsFarTail(Scenario scenario) {
+        boolean losesMessages = scenario.timeline().stream()
+                .anyMatch(
+                        step -> step.action() instanceof MessageFault fault && fault.kind() == MessageFault.Kind.LOSS);
+        return scenario.expect().stream()
+                .anyMatch(expectation ->
+                        expectation instanceof MetricThreshold threshold && (losesMessages || threshold.isOfFarTail()));
     }
 
     /** Returns all declared requests so far. */

@@ -233,6 +233,21 @@ final class TrafficOutcomes {
                 usual.add(latencies[i], 1);
             }
         }
+        long delay = effectiveSpeculationDelay(requests, responses, latencies, usual);
+        for (int i = 0; i < responses.length; i++) {
+            var targets = requests.get(i).targets();
+            long latency = latencies[i] > delay ? withSpeculation(targets, responses[i], delay) : latencies[i];
+            if (latency > timeout) {
+                timedOut.add(0, weight);
+            } else {
+                succeeded.add(conditions.paused(requests.get(i).coordinator()) + latency, weight);
+            }
+        }
+    }
+
+    /** Returns the speculation delay, allowing for the effect of speculative reads on the latency percentile. */
+    private long effectiveSpeculationDelay(
+            List<RequestSample.Request> requests, long[][] responses, long[] latencies, LatencyHistogram usual) {
         long delay = speculationDelay(usual);
         var withRetries = new LatencyHistogram();
         for (int i = 0; i < responses.length; i++) {
@@ -243,19 +258,11 @@ final class TrafficOutcomes {
         }
         if (delay < timeout && speculationDelay(withRetries) >= timeout) {
             // So many reads time out that the percentile is the timeout, and Cassandra stops speculating.
-            delay = ring.settings().requests().routing().speculation() == ReadRouting.Speculation.BOUNDED
+            return ring.settings().requests().routing().speculation() == ReadRouting.Speculation.BOUNDED
                     ? timeout / 2
                     : timeout;
         }
-        for (int i = 0; i < responses.length; i++) {
-            var targets = requests.get(i).targets();
-            long latency = latencies[i] > delay ? withSpeculation(targets, responses[i], delay) : latencies[i];
-            if (latency > timeout) {
-                timedOut.add(0, weight);
-            } else {
-                succeeded.add(conditions.paused(requests.get(i).coordinator()) + latency, weight);
-            }
-        }
+        return delay;
     }
 
     private long withSpeculation(RequestTargets targets, long[] responses, long delay) {
@@ -282,11 +289,16 @@ final class TrafficOutcomes {
         return policy.delay(usual::percentile).map(Duration::toNanos).orElse(RequestConditions.NEVER);
     }
 
+    private Duration latencyOfError(String error) {
+        if (error.equals(FailureShares.TIMEOUT)) {
+            return Duration.ofNanos(timeout);
+        }
+        return error.equals(MeasuredRequest.CLIENT_TIMEOUT) ? clientTimeout : Duration.ZERO;
+    }
+
     private LatencyHistogram histogram(
             Map<MeasuredRequest, LatencyHistogram> outcomes, String datacenter, String error) {
-        var latency = error.equals(FailureShares.TIMEOUT)
-                ? Duration.ofNanos(timeout)
-                : error.equals(MeasuredRequest.CLIENT_TIMEOUT) ? clientTimeout : Duration.ZERO;
+        var latency = latencyOfError(error);
         var kind = new MeasuredRequest(
                 table.id().toString(),
                 type,

@@ -60,16 +60,16 @@ final class WorkloadPhase {
         var running = List.copyOf(
                 parts.clients.all().subList(finished, parts.clients.all().size()));
         finished += running.size();
-        running.forEach(some -> some.clients().stop());
+        running.forEach(workload -> workload.clients().stop());
         ring.runUntil(
                 () -> running.stream()
-                                .allMatch(some -> some.clients().isStopped()
-                                        || some.clients().isDone())
+                                .allMatch(workload -> workload.clients().isStopped()
+                                        || workload.clients().isDone())
                         || parts.progress.isInterrupted(),
                 FINISHING_MAX);
         Optional<EarlyEnd> limit = Optional.empty();
-        for (var some : running) {
-            limit = limit.or(() -> finish(some));
+        for (var workload : running) {
+            limit = limit.or(() -> finish(workload));
         }
         return limit;
     }

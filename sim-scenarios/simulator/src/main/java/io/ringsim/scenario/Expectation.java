@@ -116,8 +116,8 @@ public interface Expectation {
             return new Finding(name, holds, isOpen, detail, time, evidence, missed);
         }
 
-        public Finding about(Optional<Violation> found) {
-            return new Finding(name, holds, isOpen, detail, decided, found, missed);
+        public Finding about(Optional<Violation> violation) {
+            return new Finding(name, holds, isOpen, detail, decided, violation, missed);
         }
     }
 

@@ -59,22 +59,23 @@ public record FaultTarget(List<List<NodeId>> groups, boolean oneWay) {
         if (oneWay) {
             return LinkSet.oneWay(groups.get(0), groups.get(1));
         }
-        LinkSet all = (from, to) -> false;
+        LinkSet links = (from, to) -> false;
         for (int i = 0; i < groups.size(); i++) {
             for (int j = i + 1; j < groups.size(); j++) {
-                all = all.or(LinkSet.between(groups.get(i), groups.get(j)));
+                links = links.or(LinkSet.between(groups.get(i), groups.get(j)));
             }
         }
-        return all;
+        return links;
     }
 
     /** Returns {@code n4} for a node, {@code n1 n2 | n7} for groups, {@code n1 -> n7} for one direction, or {@code *}. */
     @Override
     public String toString() {
-        return groups.isEmpty()
-                ? "*"
-                : groups.stream()
-                        .map(group -> group.stream().map(NodeId::value).collect(Collectors.joining(" ")))
-                        .collect(Collectors.joining(oneWay ? " -> " : " | "));
+        if (groups.isEmpty()) {
+            return "*";
+        }
+        return groups.stream()
+                .map(group -> group.stream().map(NodeId::value).collect(Collectors.joining(" ")))
+                .collect(Collectors.joining(oneWay ? " -> " : " | "));
     }
 }

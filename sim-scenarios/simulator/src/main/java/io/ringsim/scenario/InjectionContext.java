@@ -33,11 +33,11 @@ public interface InjectionContext {
 
     /** Returns the target node. If the node has not been added to the ring yet, records that fact and returns empty. */
     default Optional<RunningNode> find(Fault fault, NodeId node) {
-        var found = ring().find(node);
-        if (found.isEmpty()) {
+        var target = ring().find(node);
+        if (target.isEmpty()) {
             recordInstant(fault, node + " did not exist yet", Fault.Injection.NO_TARGET);
         }
-        return found;
+        return target;
     }
 
     /** Records that an active fault on one type of message has met such a message. */

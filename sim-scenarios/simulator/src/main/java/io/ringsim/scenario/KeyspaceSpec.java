@@ -121,12 +121,12 @@ public record KeyspaceSpec(String name, Replication replication, List<Table> tab
             return withDataPerNode(change.applyAsLong(dataPerNode))
                     .withExceptions(sizes)
                     .withShape(shape.withMaxSSTableBytes(change.applyAsLong(shape.maxSSTableBytes())))
-                    .mapFiles(known -> known.mapSizes(change));
+                    .mapFiles(nodeFiles -> nodeFiles.mapSizes(change));
         }
 
         public Table mapFiles(UnaryOperator<InitialFiles> change) {
             var ofNodes = new TreeMap<>(filesOfNodes);
-            ofNodes.replaceAll((node, known) -> change.apply(known));
+            ofNodes.replaceAll((node, nodeFiles) -> change.apply(nodeFiles));
             return withFiles(change.apply(files)).withFilesOfNodes(ofNodes);
         }
 

@@ -119,9 +119,11 @@ public sealed interface OperatorAction extends Step.Action {
 
         @Override
         public Optional<Request> request(Map<NodeId, List<Token>> joiners) {
-            var own = joiners.getOrDefault(node, tokens);
+            var joinTokens = joiners.getOrDefault(node, tokens);
             return Optional.of(
-                    streams ? new io.ringsim.operation.Bootstrap(node, location, own) : new Join(node, location, own));
+                    streams
+                            ? new io.ringsim.operation.Bootstrap(node, location, joinTokens)
+                            : new Join(node, location, joinTokens));
         }
 
         @Override

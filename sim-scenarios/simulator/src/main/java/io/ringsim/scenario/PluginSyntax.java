@@ -63,7 +63,7 @@ public final class PluginSyntax {
             return Optional.empty();
         }
         try {
-            return name.map(known -> kind.configure(known, options, Units::time));
+            return name.map(pluginName -> kind.configure(pluginName, options, Units::time));
         } catch (InvalidPluginOptionsException invalid) {
             report(invalid, keys);
             return Optional.empty();

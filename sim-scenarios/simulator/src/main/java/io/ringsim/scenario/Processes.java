@@ -53,15 +53,15 @@ public final class Processes {
     }
 
     /** Returns the given nodes, and those that share a process with them. */
-    public List<NodeId> sharedWith(List<NodeId> some) {
-        return some.stream()
+    public List<NodeId> sharedWith(List<NodeId> nodes) {
+        return nodes.stream()
                 .flatMap(node -> sharedWith(node).stream())
                 .distinct()
                 .toList();
     }
 
     /** Returns the first node of each process that runs one of the given nodes. */
-    public List<NodeId> firstNodes(List<NodeId> some) {
-        return some.stream().map(node -> sharedWith(node).get(0)).distinct().toList();
+    public List<NodeId> firstNodes(List<NodeId> nodes) {
+        return nodes.stream().map(node -> sharedWith(node).get(0)).distinct().toList();
     }
 }

@@ -51,7 +51,7 @@ public record RingSpec(Partitioner partitioner, List<Datacenter> datacenters, Ho
     /** Returns the datacenter's default number of tokens per node, or 0 if the datacenter does not exist. */
     int numTokensIn(String datacenter) {
         return datacenters.stream()
-                .filter(known -> known.name().equals(datacenter))
+                .filter(candidate -> candidate.name().equals(datacenter))
                 .mapToInt(Datacenter::numTokens)
                 .findFirst()
                 .orElse(0);

@@ -147,13 +147,14 @@ public record Scenario(
 
     /** Returns the configured settings, and what the {@code set} steps make of them: each by itself, and all in turn. */
     public Stream<Tuning> tunings() {
-        var all = new ArrayList<>(List.of(model.tuning()));
+        var tunings = new ArrayList<>(List.of(model.tuning()));
         for (var step : timeline) {
             if (step.action() instanceof SettingChange change) {
-                all.addAll(List.of(change.applyTo(model.tuning()), change.applyTo(all.get(all.size() - 1))));
+                tunings.addAll(
+                        List.of(change.applyTo(model.tuning()), change.applyTo(tunings.get(tunings.size() - 1))));
             }
         }
-        return all.stream();
+        return tunings.stream();
     }
 
     /** Returns the timeout of the clients of steps, which exceeds all timeouts of a coordinator. */
@@ -198,16 +199,16 @@ public record Scenario(
 
     /** Returns the initial nodes and the nodes that the timeline adds, in order of declaration. */
     public List<NodeId> nodes() {
-        var all = new java.util.ArrayList<NodeId>();
-        ring.nodes().forEach(node -> all.add(node.node()));
+        var nodes = new ArrayList<NodeId>();
+        ring.nodes().forEach(node -> nodes.add(node.node()));
         timeline.forEach(step -> {
             if (step.action() instanceof OperatorAction.Bootstrap joining) {
-                all.add(joining.node());
+                nodes.add(joining.node());
             } else if (step.action() instanceof OperatorAction.Replace replacing && !replacing.isSameNode()) {
-                all.add(replacing.node());
+                nodes.add(replacing.node());
             }
         });
-        return all.stream().distinct().toList();
+        return nodes.stream().distinct().toList();
     }
 
     /**

@@ -263,7 +263,7 @@ public final class ScenarioSymbols {
     public Optional<NodeId> node(Yaml value, String key) {
         return Keys.text(value, key, problems).flatMap(name -> {
             Optional<NodeId> node = nodes.keySet().stream()
-                    .filter(known -> known.value().equals(name))
+                    .filter(declared -> declared.value().equals(name))
                     .findFirst();
             if (node.isEmpty() && isGroup(name)) {
                 problems.error(
@@ -284,10 +284,10 @@ public final class ScenarioSymbols {
 
     /** Returns the location of every node, in order of declaration. */
     public Map<NodeId, Location> locations() {
-        var all = new LinkedHashMap<NodeId, Location>();
-        ring.nodes().forEach(node -> all.put(node.node(), node.location()));
-        all.putAll(joiners);
-        return all;
+        var locations = new LinkedHashMap<NodeId, Location>();
+        ring.nodes().forEach(node -> locations.put(node.node(), node.location()));
+        locations.putAll(joiners);
+        return locations;
     }
 
     /** Returns the racks that each group name stands for. A datacenter hides a rack of the same name. */
@@ -323,16 +323,16 @@ public final class ScenarioSymbols {
         if (value instanceof Yaml.Sequence list && list.items().isEmpty()) {
             problems.error(value.place(), "the node list is empty", "use " + key + ": n3, or " + key + ": [n3, n4]");
         }
-        var all = new ArrayList<NodeId>();
+        var selected = new ArrayList<NodeId>();
         boolean isValid = true;
         for (var item : Keys.items(value, key, problems)) {
             var matched = target(item, key);
-            var twice = matched.stream().filter(all::contains).findFirst();
+            var twice = matched.stream().filter(selected::contains).findFirst();
             twice.ifPresent(node -> problems.error(item.place(), node + " is listed twice", "list each node once"));
             isValid &= !matched.isEmpty() && twice.isEmpty();
-            all.addAll(matched);
+            selected.addAll(matched);
         }
-        return isValid && !all.isEmpty() ? Optional.of(List.copyOf(all)) : Optional.empty();
+        return isValid && !selected.isEmpty() ? Optional.of(List.copyOf(selected)) : Optional.empty();
     }
 
     /** Resolves a single target. Reports an error if the result is empty. */

@@ -28,12 +28,12 @@ public final class StepOrder {
     public StepOrder(List<Step> steps) {
         this.steps = List.copyOf(steps);
         for (int i = 0; i < steps.size(); i++) {
-            var own = new Range(i, i + 1);
+            var singleStep = new Range(i, i + 1);
             steps.get(i)
                     .name()
                     .ifPresent(name -> named.merge(
                             name,
-                            own,
+                            singleStep,
                             (first, next) -> first.to() == next.from() ? new Range(first.from(), next.to()) : first));
         }
         var resolved = new BitSet();
@@ -69,7 +69,10 @@ public final class StepOrder {
             return Optional.empty();
         }
         boolean isPrevious = relative.step().equals(Step.PREVIOUS);
-        var other = isPrevious ? index == 0 ? null : partsOf(index - 1) : named.get(relative.step());
+        if (isPrevious && index == 0) {
+            return Optional.empty();
+        }
+        var other = isPrevious ? partsOf(index - 1) : named.get(relative.step());
         if (other == null) {
             return Optional.empty();
         }

@@ -148,7 +148,7 @@ public record RingDesign(
     /** Returns the initial replication of a keyspace, which must exist. */
     public ReplicationStrategy replicationOf(String keyspace) {
         return keyspaces.stream()
-                .filter(each -> each.name().equals(keyspace))
+                .filter(candidate -> candidate.name().equals(keyspace))
                 .findFirst()
                 .orElseThrow()
                 .replication();
@@ -199,9 +199,9 @@ public record RingDesign(
             var owned = ring.ownership(keyspace.replication());
             for (var table : rowTables) {
                 if (table.id().keyspace().equals(keyspace.name())) {
-                    double all = table.rows() * (table.rowBytes() * COMPRESSED + ROW_OVERHEAD);
+                    double tableBytes = table.rows() * (table.rowBytes() * COMPRESSED + ROW_OVERHEAD);
                     var bytes = new TreeMap<NodeId, Long>();
-                    owned.forEach((node, share) -> bytes.put(node, Math.round(all * share)));
+                    owned.forEach((node, share) -> bytes.put(node, Math.round(tableBytes * share)));
                     sizes.add(new Table(table.id(), bytes, ROW_SSTABLES));
                 }
             }

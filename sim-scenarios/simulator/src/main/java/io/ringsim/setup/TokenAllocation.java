@@ -93,9 +93,9 @@ public final class TokenAllocation {
     public List<Token> add(NodeId node, Location location, List<Token> tokens) {
         reserve(tokens);
         // A token can occur twice: a replacement repeats a dead node's, and a bootstrap may ask for one that is in use.
-        var own = tokens.stream().filter(owned::add).toList();
-        if (!own.isEmpty()) {
-            var member = new TokenRing.Member(node, location, own);
+        var freeTokens = tokens.stream().filter(owned::add).toList();
+        if (!freeTokens.isEmpty()) {
+            var member = new TokenRing.Member(node, location, freeTokens);
             if (unmerged.put(node, member) != null || ring.isMember(node)) {
                 growing = null; // the node gives up its earlier tokens
             } else if (growing != null) {

@@ -49,14 +49,15 @@ final class Recoveries {
     }
 
     private static List<NodeId> subject(Step step) {
-        return step.action() instanceof OperatorAction operation
-                ? List.of(operation.node())
-                : step.action() instanceof Fault fault ? fault.restarted() : List.of();
+        if (step.action() instanceof OperatorAction operation) {
+            return List.of(operation.node());
+        }
+        return step.action() instanceof Fault fault ? fault.restarted() : List.of();
     }
 
     private static boolean mayFollow(Step later, Step earlier) {
-        return !(later.start() instanceof Step.At one && earlier.start() instanceof Step.At other)
-                || one.time().compareTo(other.time()) >= 0;
+        return !(later.start() instanceof Step.At laterStart && earlier.start() instanceof Step.At earlierStart)
+                || laterStart.time().compareTo(earlierStart.time()) >= 0;
     }
 
     private static boolean recovers(Step recovery, Step cause, Scenario scenario) {

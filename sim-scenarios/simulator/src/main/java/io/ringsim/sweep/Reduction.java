@@ -72,13 +72,13 @@ enum Reduction {
 
     private static List<Scenario> fewerClients(Scenario scenario, Workload whole) {
         Function<List<Workload>, Scenario> replaced = others -> scenario.withWorkloads(scenario.workloads().stream()
-                .flatMap(one -> one.equals(whole) ? others.stream() : Stream.of(one))
+                .flatMap(workload -> workload.equals(whole) ? others.stream() : Stream.of(workload))
                 .toList());
         var candidates = new ArrayList<Scenario>();
         candidates.add(replaced.apply(List.of()));
         for (int clients = 1; clients < whole.clients(); clients *= 2) {
             int fewer = clients;
-            var rate = whole.rate().map(all -> Math.ceil(all * fewer / whole.clients()));
+            var rate = whole.rate().map(wholeRate -> Math.ceil(wholeRate * fewer / whole.clients()));
             candidates.add(replaced.apply(List.of(whole.withClients(clients).withRate(rate))));
         }
         for (int keys = 1; keys < whole.keys().count(); keys *= 4) {
@@ -152,7 +152,7 @@ enum Reduction {
     }
 
     private static Scenario onRing(
-            Scenario scenario, Function<Node, List<Node>> each, UnaryOperator<Integer> numTokens) {
+            Scenario scenario, Function<Node, List<Node>> replacement, UnaryOperator<Integer> numTokens) {
         return scenario.withRing(scenario.ring()
                 .withDatacenters(scenario.ring().datacenters().stream()
                         .map(datacenter -> new Datacenter(
@@ -160,7 +160,7 @@ enum Reduction {
                                 datacenter.racks(),
                                 numTokens.apply(datacenter.numTokens()),
                                 datacenter.nodes().stream()
-                                        .flatMap(node -> each.apply(node).stream())
+                                        .flatMap(node -> replacement.apply(node).stream())
                                         .toList()))
                         .toList()));
     }

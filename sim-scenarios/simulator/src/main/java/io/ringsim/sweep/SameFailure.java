@@ -36,7 +36,9 @@ final class SameFailure {
      * @param before the scenario that the candidate is a reduction of
      */
     Optional<String> rejectionReason(Scenario candidate, Scenario before) {
-        if (before.expect().stream().anyMatch(one -> !candidate.expect().contains(one) && permits(one, candidate))) {
+        if (before.expect().stream()
+                .anyMatch(
+                        expectation -> !candidate.expect().contains(expectation) && permits(expectation, candidate))) {
             return Optional.of("an expected failure is no longer expected");
         }
         var premise = premise(before);

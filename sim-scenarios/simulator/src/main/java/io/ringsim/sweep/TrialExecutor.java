@@ -90,6 +90,7 @@ public final class TrialExecutor {
      *
      * @return the number of the trial that stopped the sweep, or {@code count - 1}
      */
+    @SuppressWarnings("PMD.PreserveStackTrace") // rethrows the cause of the ExecutionException
     public long stream(
             LongFunction<Trial> trials,
             long count,

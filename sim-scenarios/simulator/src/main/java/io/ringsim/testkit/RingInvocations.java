@@ -48,12 +48,12 @@ final class RingInvocations implements TestTemplateInvocationContextProvider {
     /** Returns the scenario of the test class, or else of the nearest enclosing test class. */
     private static RingScenario find(ExtensionContext context) {
         var type = context.getRequiredTestClass();
-        var found = AnnotationSupport.findAnnotatedFieldValues(type, RegisterExtension.class, RingScenario.class);
-        if (found.size() > 1) {
+        var scenarios = AnnotationSupport.findAnnotatedFieldValues(type, RegisterExtension.class, RingScenario.class);
+        if (scenarios.size() > 1) {
             throw new ExtensionConfigurationException(
                     type.getName() + " has several RingScenario fields; put each in a @Nested class with its tests");
         }
-        return found.stream()
+        return scenarios.stream()
                 .findFirst()
                 .or(() -> context.getParent()
                         .filter(parent -> parent.getTestClass().isPresent())

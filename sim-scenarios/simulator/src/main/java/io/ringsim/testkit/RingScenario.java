@@ -172,7 +172,7 @@ public final class RingScenario implements Extension {
             }
             return experiment.first();
         } catch (BadInputException invalid) {
-            throw new ExtensionConfigurationException("the RingScenario is invalid:\n" + invalid.getMessage());
+            throw new ExtensionConfigurationException("the RingScenario is invalid:\n" + invalid.getMessage(), invalid);
         }
     }
 }

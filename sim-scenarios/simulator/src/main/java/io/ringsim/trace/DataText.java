@@ -166,10 +166,15 @@ final class DataText {
     }
 
     private String selection(List<Slice> slices, List<Bytes> columns) {
-        String rows = slices.equals(List.of(Slice.ALL))
-                ? "all rows"
-                : slices.isEmpty() ? "no rows" : "rows " + abbreviations.list(slices, ", ", this::slice);
+        String rows = selectedRows(slices);
         return columns.isEmpty() ? rows : rows + ", " + names("column", columns);
+    }
+
+    private String selectedRows(List<Slice> slices) {
+        if (slices.equals(List.of(Slice.ALL))) {
+            return "all rows";
+        }
+        return slices.isEmpty() ? "no rows" : "rows " + abbreviations.list(slices, ", ", this::slice);
     }
 
     /** Formats a slice as one clustering, or as an interval: {@code [a, c)}. */
@@ -183,7 +188,10 @@ final class DataText {
     }
 
     private String bound(Position position) {
-        return position.isEdge() ? (position.side() < 0 ? "first" : "last") : name(position.clustering());
+        if (position.isEdge()) {
+            return position.side() < 0 ? "first" : "last";
+        }
+        return name(position.clustering());
     }
 
     private String position(RangeQuery.PagingPosition position) {

@@ -166,7 +166,8 @@ public final class MessageTrace implements RunListener {
     }
 
     private Optional<Session> chosenSession() {
-        return choice.map(known -> known.chosen().map(sessions::get).orElseGet(Session::new));
+        return choice.map(
+                sessionChoice -> sessionChoice.chosen().map(sessions::get).orElseGet(Session::new));
     }
 
     /**
@@ -184,12 +185,7 @@ public final class MessageTrace implements RunListener {
         text = sent -> format.of(ring.deployment().decode(sent.message()), sent.request());
         boolean showsRoutine = query.all() || filter.hasTypes();
         var requests = new Requests();
-        choice.ifPresent(known -> ring.probes().observeSessions(step -> {
-            known.observe(ring.now(), step);
-            if (known.isCandidate(step.session(), step.node(), step.peer()) && isInTime(ring.now())) {
-                addStep(ring.now(), step, !filter.hasTypes());
-            }
-        }));
+        choice.ifPresent(sessionChoice -> observeSessions(ring, sessionChoice, filter));
         ring.network().observe(new NetworkObserver() {
             @Override
             public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
@@ -228,6 +224,15 @@ public final class MessageTrace implements RunListener {
             @Override
             public void dropped(NodeId from, NodeId to, Channel<?> channel, WireMessage message, String reason) {
                 find(from, to, message).ifPresent(entry -> entry.trouble = reason);
+            }
+        });
+    }
+
+    private void observeSessions(RingInspector ring, SessionChoice sessionChoice, TraceFilter filter) {
+        ring.probes().observeSessions(step -> {
+            sessionChoice.observe(ring.now(), step);
+            if (sessionChoice.isCandidate(step.session(), step.node(), step.peer()) && isInTime(ring.now())) {
+                addStep(ring.now(), step, !filter.hasTypes());
             }
         });
     }

@@ -111,8 +111,8 @@ public final class RunKeys {
                 .orElseGet(() -> "use one of its " + keys.size() + " keys, such as " + examples());
     }
 
-    private static String examples(List<Key> some) {
-        return some.stream().limit(EXAMPLES).map(DataLocation::name).collect(Collectors.joining(", "));
+    private static String examples(List<Key> keys) {
+        return keys.stream().limit(EXAMPLES).map(DataLocation::name).collect(Collectors.joining(", "));
     }
 
     private static String hex(Key key) {

@@ -28,7 +28,7 @@ final class TraceFilter {
     record Sent(Duration at, NodeId from, NodeId to, WireMessage message, Optional<WireMessage> request) {}
 
     private final RunResult run;
-    private final RunKeys known;
+    private final RunKeys runKeys;
     private final List<NodeId> nodes;
     private final List<Predicate<Sent>> conditions = new ArrayList<>();
     private final List<NodeId> namedNodes = new ArrayList<>();
@@ -43,10 +43,10 @@ final class TraceFilter {
      * @param nodes all nodes of the scenario
      * @throws BadInputException if the run has no such node, session, key or message type
      */
-    TraceFilter(RunResult run, List<NodeId> nodes, RunKeys known, List<String> subjects) {
+    TraceFilter(RunResult run, List<NodeId> nodes, RunKeys runKeys, List<String> subjects) {
         this.run = run;
         this.nodes = nodes;
-        this.known = known;
+        this.runKeys = runKeys;
         subjects.forEach(this::add);
     }
 
@@ -94,7 +94,7 @@ final class TraceFilter {
         } else if (type.isPresent()) {
             types.add(type.get());
         } else {
-            var named = known.find(subject).orElseThrow(() -> unknown(subject));
+            var named = runKeys.find(subject).orElseThrow(() -> unknown(subject));
             key = Optional.of(named);
             conditions.add(
                     sent -> Components.concerns(sent.message(), named) || Components.concerns(sent.request(), named));
@@ -132,12 +132,12 @@ final class TraceFilter {
 
     private BadInputException unknown(String subject) {
         var names = nodes.stream().map(NodeId::value).toList();
-        var all = new ArrayList<>(names);
-        all.addAll(Verb.names());
-        all.addAll(sessions());
-        all.addAll(known.names());
+        var validSubjects = new ArrayList<>(names);
+        validSubjects.addAll(Verb.names());
+        validSubjects.addAll(sessions());
+        validSubjects.addAll(runKeys.names());
         String choices = "use a node (" + new Abbreviations(false).list(names, ", ", name -> name) + "), "
-                + (known.names().isEmpty() ? "" : "a key (such as " + known.examples() + "), ")
+                + (runKeys.names().isEmpty() ? "" : "a key (such as " + runKeys.examples() + "), ")
                 + (sessions().isEmpty()
                         ? ""
                         : "a session (such as " + sessions().get(0) + "), ")
@@ -145,7 +145,7 @@ final class TraceFilter {
         return BadInputException.in(
                 subject,
                 "this run has no such node, key, session or message type",
-                Suggestion.closest(subject, all)
+                Suggestion.closest(subject, validSubjects)
                         .map(name -> "did you mean " + name + "?")
                         .orElse(choices));
     }

@@ -92,16 +92,16 @@ final class WireMessageText {
      * @param request the request, if the message is a response
      */
     String of(Object message, Optional<WireMessage> request) {
-        String own = format(message).orElseGet(() -> message instanceof Record whole ? components(whole) : "");
+        String body = format(message).orElseGet(() -> message instanceof Record whole ? components(whole) : "");
         if (!(message instanceof StreamMessage stream)) {
-            return join(": ", request.map(this::subject).orElse(""), own);
+            return join(": ", request.map(this::subject).orElse(""), body);
         }
         if (request.orElse(null) instanceof StreamMessage.File file) {
-            own = stream instanceof StreamMessage.File
-                    ? "resent " + own
-                    : own + ", SSTable " + file.header().sstable();
+            body = stream instanceof StreamMessage.File
+                    ? "resent " + body
+                    : body + ", SSTable " + file.header().sstable();
         }
-        return context.contains(Context.ONE_SESSION) ? own : join(": ", session(stream), own);
+        return context.contains(Context.ONE_SESSION) ? body : join(": ", session(stream), body);
     }
 
     /** Returns what a request is about, which its response does not repeat. */
@@ -236,10 +236,11 @@ final class WireMessageText {
     }
 
     private String connection(StreamMessage.StreamInit init) {
-        return context.contains(Context.SHARED_CONNECTION)
-                ? "one connection for both directions"
-                : (init.forOutgoing() ? "incoming" : "outgoing") + " connection of "
-                        + init.session().initiator();
+        if (context.contains(Context.SHARED_CONNECTION)) {
+            return "one connection for both directions";
+        }
+        return (init.forOutgoing() ? "incoming" : "outgoing") + " connection of "
+                + init.session().initiator();
     }
 
     private static String session(StreamMessage message) {

@@ -64,8 +64,8 @@ public record DataLocation(
         }
 
         /** Returns the finding for the parts of some ranges that are outside the others. */
-        public static Finding of(String text, Coverage some, Coverage others) {
-            var outside = some.ranges().stream()
+        public static Finding of(String text, Coverage ranges, Coverage others) {
+            var outside = ranges.ranges().stream()
                     .flatMap(range -> range.subtract(others.ranges()).stream())
                     .toList();
             return new Finding(text, Optional.empty(), outside);
@@ -94,11 +94,11 @@ public record DataLocation(
     /** Returns a copy that also says that one of the nodes, if there are any, should have sent the data to a replica. */
     public DataLocation sentBy(List<NodeId> from, NodeId to) {
         var others = from.stream().filter(node -> !node.equals(to)).distinct().toList();
-        var more = new ArrayList<>(senders);
+        var allSenders = new ArrayList<>(senders);
         if (!others.isEmpty()) {
-            more.add(new Sender(others, to));
+            allSenders.add(new Sender(others, to));
         }
-        return new DataLocation(table, key, token, range, replicas, more);
+        return new DataLocation(table, key, token, range, replicas, allSenders);
     }
 
     /** Returns the key's name, or else the range, in the form that {@code ringsim explain --key} accepts. */

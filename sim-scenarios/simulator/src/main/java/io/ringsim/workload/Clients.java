@@ -304,7 +304,13 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
         running.removeIf(client::equals);
         sideClients.removeIf(client::equals);
         left--;
-        return left > 0 ? this : isFinishing ? next() : isEnding ? notifyStopped() : this;
+        if (left > 0) {
+            return this;
+        }
+        if (isFinishing) {
+            return next();
+        }
+        return isEnding ? notifyStopped() : this;
     }
 
     /** Starts the final reads once all clients have stopped, or reports that those reads have finished. */

@@ -24,7 +24,7 @@ public record CompareAndSet(TableId table, Key key, Bytes clustering, long expec
     public static long value(Partition partition, Bytes clustering) {
         return partition.rows().stream()
                 .filter(row -> row.clustering().equals(clustering))
-                .flatMap(found -> found.cell(TableRequests.COLUMN).stream())
+                .flatMap(row -> row.cell(TableRequests.COLUMN).stream())
                 .mapToLong(cell -> cell.value().longAt(0))
                 .findFirst()
                 .orElse(EMPTY);

@@ -115,10 +115,10 @@ public final class Edn {
                 if (request.standsFor() > 0) {
                     continue; // a weighted copy was never sent
                 }
-                var own = request.content()
+                var requestAttempts = request.content()
                         .map(content -> attempts.remove(content.number()))
                         .orElse(List.of());
-                entries.add(new Entry(history.workload(), firstKey, Optional.of(request), own));
+                entries.add(new Entry(history.workload(), firstKey, Optional.of(request), requestAttempts));
             }
             for (var others : attempts.values()) {
                 entries.add(new Entry(history.workload(), firstKey, Optional.empty(), others));
@@ -131,7 +131,7 @@ public final class Edn {
 
     private static String text(int index, Line line) {
         var entry = line.entry();
-        var function = entry.content().isEmpty() ? ":other" : entry.type().isRead() ? ":read" : ":write";
+        var function = function(entry);
         var value = entry.content()
                 .map(content -> "[" + (entry.firstKey() + content.key()) + " " + value(line, content) + "]")
                 .orElse("nil");
@@ -139,6 +139,13 @@ public final class Edn {
                 + (line.isInvocation() ? ":invoke" : entry.outcome()) + ", :process " + line.process() + ", :f "
                 + function + ", :value " + value + (line.isInvocation() ? "" : details(entry))
                 + (entry.isFinalRead() ? ", :final true}" : "}");
+    }
+
+    private static String function(Entry entry) {
+        if (entry.content().isEmpty()) {
+            return ":other";
+        }
+        return entry.type().isRead() ? ":read" : ":write";
     }
 
     private static String value(Line line, WorkloadRequest content) {

@@ -97,7 +97,7 @@ public record KeyChoice(int count, Spread spread) {
     }
 
     static int pick(double[] cumulative, Randomness random) {
-        int found = Arrays.binarySearch(cumulative, random.nextDouble());
-        return Math.min(found >= 0 ? found + 1 : -found - 1, cumulative.length - 1);
+        int index = Arrays.binarySearch(cumulative, random.nextDouble());
+        return Math.min(index >= 0 ? index + 1 : -index - 1, cumulative.length - 1);
     }
 }

@@ -127,8 +127,9 @@ final class RandomRequests implements RequestSource, RequestGenerator.Client {
         return new WorkloadRequest.Read(current, key, random.pick(workload.readLevels()), from);
     }
 
-    private Write newWrite(long own, int key, boolean isDeletion, long timestamp) {
-        return new Write(own, key, random.pick(workload.writeLevels()), new Version(timestamp, isDeletion, own));
+    private Write newWrite(long writeNumber, int key, boolean isDeletion, long timestamp) {
+        return new Write(
+                writeNumber, key, random.pick(workload.writeLevels()), new Version(timestamp, isDeletion, writeNumber));
     }
 
     private long timestamp(int key) {
@@ -177,13 +178,16 @@ final class RandomRequests implements RequestSource, RequestGenerator.Client {
                             List.of(new Write(other.number(), other.key(), one.level(), other.version())));
         }
 
-        private Write randomWrite(long own, boolean isDeletion) {
+        private Write randomWrite(long writeNumber, boolean isDeletion) {
             if (previous != null && random.withProbability(workload.equalTimestamps())) {
                 previous = newWrite(
-                        own, previous.key(), isDeletion, previous.version().timestamp());
+                        writeNumber,
+                        previous.key(),
+                        isDeletion,
+                        previous.version().timestamp());
             } else {
                 int key = randomKey();
-                previous = newWrite(own, key, isDeletion, timestamp(key));
+                previous = newWrite(writeNumber, key, isDeletion, timestamp(key));
             }
             return previous;
         }

@@ -101,8 +101,8 @@ public record RequestStats(
         if (sorted.length == 0) {
             return Duration.ZERO;
         }
-        int found = Arrays.binarySearch(ranks, (ranks[ranks.length - 1] * perMille + 999) / 1000);
-        return Duration.ofNanos(sorted[found >= 0 ? found : -found - 1]);
+        int index = Arrays.binarySearch(ranks, (ranks[ranks.length - 1] * perMille + 999) / 1000);
+        return Duration.ofNanos(sorted[index >= 0 ? index : -index - 1]);
     }
 
     /** {@return the number of requests that succeeded} */

@@ -187,10 +187,10 @@ public final class RunningWorkload {
 
     /** Returns a snapshot of all requests and responses so far. */
     public History history() {
-        var all = new ArrayList<>(attempts);
-        all.addAll(open.values());
+        var allAttempts = new ArrayList<>(attempts);
+        allAttempts.addAll(open.values());
         var keys = table.keys().stream().map(DataLocation::name).toList();
-        return new History(workload, requests, keys, all, unread);
+        return new History(workload, requests, keys, allAttempts, unread);
     }
 
     /** Sets the listener for the clients' events, replacing any previous one. */

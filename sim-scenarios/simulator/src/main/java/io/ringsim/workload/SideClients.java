@@ -150,10 +150,11 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
         var contact = route.coordinator();
         int client = active.client();
         var self = getContext().getSelf();
-        ActorRef<RequestListener.Outcome> replyTo = getContext().spawnAnonymous(Behaviors.receive((own, outcome) -> {
-            self.tell(new Answered(client, own.getSelf(), outcome));
-            return Behaviors.same();
-        }));
+        ActorRef<RequestListener.Outcome> replyTo = getContext()
+                .spawnAnonymous(Behaviors.receive((replyContext, outcome) -> {
+                    self.tell(new Answered(client, replyContext.getSelf(), outcome));
+                    return Behaviors.same();
+                }));
         open.put(
                 client, new Open(active, key, ask, route, replyTo, ask.request().send(setup, contact, replyTo)));
         session.addInFlight(route, 1);

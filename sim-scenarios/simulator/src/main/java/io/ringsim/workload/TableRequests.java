@@ -102,9 +102,9 @@ public record TableRequests(TableId table, List<Key> keys, int valueBytes) {
         if (write.together().isEmpty()) {
             return new ClientCommand.Write(first, write.level(), replyTo);
         }
-        var all = new ArrayList<>(List.of(first));
-        write.together().forEach(other -> all.add(mutation(other, nowSeconds)));
-        return new ClientCommand.WriteBatch(all, true, write.level(), replyTo);
+        var mutations = new ArrayList<>(List.of(first));
+        write.together().forEach(other -> mutations.add(mutation(other, nowSeconds)));
+        return new ClientCommand.WriteBatch(mutations, true, write.level(), replyTo);
     }
 
     private Mutation mutation(Write write, long nowSeconds) {
@@ -328,10 +328,15 @@ public record TableRequests(TableId table, List<Key> keys, int valueBytes) {
     }
 
     private static String bound(String operator, Token token) {
-        var literal = token instanceof Token.StringToken
-                ? "'" + token.toString().replace("'", "''") + "'"
-                : (token instanceof Token.BytesToken ? "0x" : "") + token;
+        var literal = tokenLiteral(token);
         return token.isMinimum() ? "" : " AND token(key) " + operator + " " + literal;
+    }
+
+    private static String tokenLiteral(Token token) {
+        if (token instanceof Token.StringToken) {
+            return "'" + token.toString().replace("'", "''") + "'";
+        }
+        return (token instanceof Token.BytesToken ? "0x" : "") + token;
     }
 
     /** Returns the partitions with the rows that the CQL statement of a read has returned, in token order. */

@@ -120,10 +120,10 @@ public final class Workloads implements RingObserver {
         var members = new TreeSet<>(views.latest().nodes());
         serving.forEach(node -> members.add(node.id()));
         ring.operations().stream().filter(Workloads::willBeResumed).forEach(join -> members.add(join.node()));
-        var all = List.copyOf(members);
+        var memberList = List.copyOf(members);
         return serving.stream()
                 .filter(RunningNode::acceptsClients)
-                .map(node -> withExcuses.apply(contact(node, workload, all)))
+                .map(node -> withExcuses.apply(contact(node, workload, memberList)))
                 .toList();
     }
 

@@ -116,7 +116,7 @@ public final class MutationCodec {
             }
             return new Mutation(key, updates);
         } catch (IllegalArgumentException refused) {
-            throw new MalformedException("invalid mutation: " + refused.getMessage());
+            throw new MalformedException("invalid mutation: " + refused.getMessage(), refused);
         }
     }
 

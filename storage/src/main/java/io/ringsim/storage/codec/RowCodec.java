@@ -229,7 +229,7 @@ public final class RowCodec {
         try {
             return new Position(clustering, side);
         } catch (IllegalArgumentException refused) {
-            throw new MalformedException("invalid clustering position: " + refused.getMessage());
+            throw new MalformedException("invalid clustering position: " + refused.getMessage(), refused);
         }
     }
 
@@ -321,7 +321,7 @@ public final class RowCodec {
         try {
             return new RangeTombstoneMarker(new Position(clustering, side), before, after);
         } catch (IllegalArgumentException refused) {
-            throw new MalformedException("invalid range tombstone marker: " + refused.getMessage());
+            throw new MalformedException("invalid range tombstone marker: " + refused.getMessage(), refused);
         }
     }
 

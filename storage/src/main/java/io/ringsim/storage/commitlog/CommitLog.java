@@ -66,15 +66,19 @@ public final class CommitLog implements Closeable {
     /**
      * Opens the log for new writes. Existing segments remain until {@link #discardReplayed}; replay them first.
      *
-     * @param known the highest position that the store has recorded; new entries get higher positions, even if the
+     * @param highestKnown the highest position that the store has recorded; new entries get higher positions, even if the
      *     segment files were deleted
      * @param writeBehind runs background fsyncs while appends continue, so that {@code sync} has little left to do
      */
     public static CommitLog open(
-            Disk disk, String directory, CommitLogSettings settings, CommitLogPosition known, WriteBehind writeBehind)
+            Disk disk,
+            String directory,
+            CommitLogSettings settings,
+            CommitLogPosition highestKnown,
+            WriteBehind writeBehind)
             throws IOException {
         var segments = LogSegments.open(disk, directory, settings);
-        segments.skip(known.segment());
+        segments.skip(highestKnown.segment());
         return new CommitLog(segments, settings, writeBehind);
     }
 

@@ -26,27 +26,27 @@ public record FlushedPositions(List<Interval> intervals) {
         if (!upTo.isAfter(after)) {
             return this;
         }
-        var all = new ArrayList<>(intervals);
-        all.add(new Interval(after, upTo));
-        all.sort(ORDER);
+        var sorted = new ArrayList<>(intervals);
+        sorted.add(new Interval(after, upTo));
+        sorted.sort(ORDER);
         var merged = new ArrayList<Interval>();
-        for (var each : all) {
+        for (var interval : sorted) {
             int last = merged.size() - 1;
-            if (last < 0 || each.after().isAfter(merged.get(last).upTo())) {
-                merged.add(each);
-            } else if (each.upTo().isAfter(merged.get(last).upTo())) {
-                merged.set(last, new Interval(merged.get(last).after(), each.upTo()));
+            if (last < 0 || interval.after().isAfter(merged.get(last).upTo())) {
+                merged.add(interval);
+            } else if (interval.upTo().isAfter(merged.get(last).upTo())) {
+                merged.set(last, new Interval(merged.get(last).after(), interval.upTo()));
             }
         }
         return new FlushedPositions(merged);
     }
 
     public FlushedPositions and(FlushedPositions others) {
-        var all = this;
-        for (var each : others.intervals) {
-            all = all.and(each.after(), each.upTo());
+        var union = this;
+        for (var interval : others.intervals) {
+            union = union.and(interval.after(), interval.upTo());
         }
-        return all;
+        return union;
     }
 
     public boolean contains(CommitLogPosition position) {
@@ -55,9 +55,9 @@ public record FlushedPositions(List<Interval> intervals) {
 
     /** Returns true if this set contains all positions from {@code first} to {@code last}, both inclusive. */
     boolean covers(CommitLogPosition first, CommitLogPosition last) {
-        for (var each : intervals) {
-            if (first.isAfter(each.after())) {
-                if (!last.isAfter(each.upTo())) {
+        for (var interval : intervals) {
+            if (first.isAfter(interval.after())) {
+                if (!last.isAfter(interval.upTo())) {
                     return true;
                 }
             } else {

@@ -17,6 +17,11 @@ public final class CorruptFileException extends IOException {
         this(path, path + " at offset " + offset + ": " + problem, remedy);
     }
 
+    public CorruptFileException(String path, long offset, String problem, String remedy, Throwable cause) {
+        this(path, offset, problem, remedy);
+        initCause(cause);
+    }
+
     private CorruptFileException(String path, String finding, String remedy) {
         super(finding + "; " + remedy);
         this.path = path;

@@ -100,9 +100,7 @@ public final class DiskQueue {
                     return sync;
                 }
                 long now = clock.nanos();
-                long end = isRead
-                        ? resource.requestOrShed(now, cost)
-                        : cost <= slice ? resource.request(now, cost) : resource.bulk(now, cost, cost / transfers);
+                long end = isRead ? resource.requestOrShed(now, cost) : request(now, cost, transfers);
                 if (writeBack > 0) {
                     resource.bulk(now, writeBack);
                     writeBack = 0;
@@ -111,5 +109,9 @@ public final class DiskQueue {
                 return pendingUntil(now, resource.endOf(end, sync));
             }
         };
+    }
+
+    private long request(long now, long cost, long transfers) {
+        return cost <= slice ? resource.request(now, cost) : resource.bulk(now, cost, cost / transfers);
     }
 }

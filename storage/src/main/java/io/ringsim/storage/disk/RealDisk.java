@@ -334,10 +334,10 @@ public final class RealDisk implements Disk {
         makeDirectory(above);
         try {
             Files.createDirectory(directory, attributes(directory, PRIVATE_DIRECTORY));
-        } catch (FileAlreadyExistsException made) {
+        } catch (FileAlreadyExistsException exists) {
             // Another thread created the directory, but may not have fsynced the parent yet.
             if (!Files.isDirectory(directory)) {
-                throw made;
+                throw exists;
             }
         }
         PlatformFiles.syncDirectory(above);

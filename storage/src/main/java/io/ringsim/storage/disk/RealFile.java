@@ -93,8 +93,8 @@ final class RealFile implements DiskFile {
             for (long from = 0; from < size; from += WINDOW) {
                 int index = mapped.size();
                 int length = (int) Math.min(WINDOW, size - from);
-                boolean known = index < windows.size() && windows.get(index).capacity() == length;
-                mapped.add(known ? windows.get(index) : channel.map(FileChannel.MapMode.READ_ONLY, from, length));
+                boolean isMapped = index < windows.size() && windows.get(index).capacity() == length;
+                mapped.add(isMapped ? windows.get(index) : channel.map(FileChannel.MapMode.READ_ONLY, from, length));
             }
         } catch (IOException failed) {
             throw RealDisk.failure(path, failed);

@@ -77,7 +77,7 @@ public record SchemaNames(Path root) {
     /** Returns the name that a directory stands for. */
     public static String unescaped(String name) {
         return NAME.matcher(name).matches()
-                ? ESCAPE.matcher(name).replaceAll(found -> found.group(1).toUpperCase(Locale.ROOT))
+                ? ESCAPE.matcher(name).replaceAll(match -> match.group(1).toUpperCase(Locale.ROOT))
                 : name;
     }
 

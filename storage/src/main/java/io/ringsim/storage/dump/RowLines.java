@@ -49,7 +49,7 @@ final class RowLines {
     private void println(String line) throws IOException {
         var escaped = ESCAPED.matcher(line)
                 .replaceAll(
-                        found -> Matcher.quoteReplacement(escape(found.group().charAt(0))));
+                        match -> Matcher.quoteReplacement(escape(match.group().charAt(0))));
         out.append(escaped).append('\n');
     }
 

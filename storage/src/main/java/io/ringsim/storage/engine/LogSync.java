@@ -157,7 +157,7 @@ final class LogSync {
         if (!released.isEmpty()) {
             log.observer().released(released.size());
         }
-        released.forEach(each -> confirm(each.position(), log.durable(), each.outcome()));
+        released.forEach(write -> confirm(write.position(), log.durable(), write.outcome()));
         scheduleNext();
     }
 
@@ -165,7 +165,7 @@ final class LogSync {
         Probe.LOG_SYNC_FAILED.reach();
         work.syncEnded();
         work.failed(reason);
-        releaseAll().forEach(each -> each.outcome().refused(reason));
+        releaseAll().forEach(write -> write.outcome().refused(reason));
         scheduleNext();
     }
 
@@ -177,20 +177,25 @@ final class LogSync {
             writes = waiting.size();
         }
         if (log.appended().isAfter(log.durable())) {
-            var name =
-                    mode instanceof SyncMode.Periodic ? "periodic" : mode instanceof SyncMode.Group ? "group" : "batch";
-            log.observer().syncStarted(name, writes);
+            log.observer().syncStarted(modeName(), writes);
         }
         return log.sync();
+    }
+
+    private String modeName() {
+        if (mode instanceof SyncMode.Periodic) {
+            return "periodic";
+        }
+        return mode instanceof SyncMode.Group ? "group" : "batch";
     }
 
     private synchronized List<Waiting> release(CommitLogPosition durable) {
         var released = new ArrayList<Waiting>();
         var others = new ArrayList<Waiting>();
-        for (var each :
+        for (var write :
                 waiting) { // The queue is only roughly ordered by position, because writers append to the log before
             // they enqueue.
-            (each.position().compareTo(durable) <= 0 ? released : others).add(each);
+            (write.position().compareTo(durable) <= 0 ? released : others).add(write);
         }
         waiting.clear();
         waiting.addAll(others);
@@ -211,7 +216,7 @@ final class LogSync {
     private void scheduleNext() {
         if (closed) {
             var reason = new IOException("the store is closed; the write may be lost");
-            releaseAll().forEach(each -> each.outcome().refused(reason));
+            releaseAll().forEach(write -> write.outcome().refused(reason));
             return;
         }
         if (mode instanceof SyncMode.Periodic periodic) {

@@ -25,7 +25,7 @@ public final class MultiDirectoryDisk implements Disk {
 
     private final List<Disk> data;
     private final Disk commitLog;
-    private final List<Disk> all;
+    private final List<Disk> allDisks;
     private int lastChosen = -1;
 
     /**
@@ -39,7 +39,7 @@ public final class MultiDirectoryDisk implements Disk {
         this.commitLog = commitLog.orElse(data.get(0));
         var disks = new ArrayList<>(data);
         commitLog.ifPresent(disks::add);
-        this.all = List.copyOf(disks);
+        this.allDisks = List.copyOf(disks);
     }
 
     @Override
@@ -81,7 +81,7 @@ public final class MultiDirectoryDisk implements Disk {
 
     /** Returns the disk that has the path. If none has it, returns the first, whose operations then fail as usual. */
     private Disk holding(String path) throws IOException {
-        for (var disk : all) {
+        for (var disk : allDisks) {
             if (disk.exists(path)) {
                 return disk;
             }
@@ -107,7 +107,7 @@ public final class MultiDirectoryDisk implements Disk {
     @Override
     public List<String> list(String directory) throws IOException {
         var names = new TreeSet<String>();
-        for (var disk : all) {
+        for (var disk : allDisks) {
             names.addAll(disk.list(directory));
         }
         return List.copyOf(names);
@@ -126,7 +126,7 @@ public final class MultiDirectoryDisk implements Disk {
 
     @Override
     public void delete(String path) throws IOException {
-        for (var disk : all) {
+        for (var disk : allDisks) {
             disk.delete(path);
         }
     }
@@ -136,7 +136,7 @@ public final class MultiDirectoryDisk implements Disk {
         if (!exists(directory)) {
             data.get(0).syncDirectory(directory);
         }
-        for (var disk : all) {
+        for (var disk : allDisks) {
             if (disk.exists(directory)) {
                 disk.syncDirectory(directory);
             }
@@ -167,7 +167,7 @@ public final class MultiDirectoryDisk implements Disk {
             }
         };
         try {
-            for (var disk : all) {
+            for (var disk : allDisks) {
                 locks.add(disk.lock());
             }
         } catch (IOException taken) {

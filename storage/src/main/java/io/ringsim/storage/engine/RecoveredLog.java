@@ -106,24 +106,24 @@ final class RecoveredLog implements CommitLogAccess {
 
     /** Returns the highest log position that an earlier run may have assigned. */
     private CommitLogPosition known(Tables tables) {
-        var known = replayed;
+        var highest = replayed;
         for (var store : tables.all()) {
-            known = store.flushed().compareTo(known) > 0 ? store.flushed() : known;
+            highest = store.flushed().compareTo(highest) > 0 ? store.flushed() : highest;
         }
-        return known;
+        return highest;
     }
 
     /** Flushes all tables. Returns false if a table is quarantined, in which case the old segments must be kept. */
     private boolean flushAll(Disk disk, Tables tables) throws IOException {
-        boolean all = true;
+        boolean isComplete = true;
         for (var store : tables.all()) {
             if (store.quarantined().isPresent()) {
-                all = false;
+                isComplete = false;
             } else if (store.memtableBytes() > 0) {
                 unlessFull(disk, store::flushNow);
             }
         }
-        return all;
+        return isComplete;
     }
 
     CommitLog log() {

@@ -26,6 +26,6 @@ final class SequentialTableRunner {
         }
         operation.on(
                 tables.get(next),
-                Io.Outcome.of(more -> run(tables, next + 1, bytes + more, operation, then), then::failed));
+                Io.Outcome.of(tableBytes -> run(tables, next + 1, bytes + tableBytes, operation, then), then::failed));
     }
 }

@@ -58,15 +58,14 @@ public final class TableDirectories {
     /** Returns the table and incarnation that the name of a table's directory identifies. */
     public static TableId parse(String keyspace, String name) {
         var parts = UNIQUE_NAME.matcher(name);
-        return parts.matches()
-                ? new TableId(
-                        keyspace,
-                        parts.group(1),
-                        new TableId.Incarnation(
-                                Integer.parseInt(parts.group(2)),
-                                Integer.parseInt(parts.group(3)),
-                                parts.group(4) == null ? 0 : Integer.parseInt(parts.group(4), 16)))
-                : new TableId(keyspace, name);
+        if (!parts.matches()) {
+            return new TableId(keyspace, name);
+        }
+        var incarnation = new TableId.Incarnation(
+                Integer.parseInt(parts.group(2)),
+                Integer.parseInt(parts.group(3)),
+                parts.group(4) == null ? 0 : Integer.parseInt(parts.group(4), 16));
+        return new TableId(keyspace, parts.group(1), incarnation);
     }
 
     /** Deletes the directory of a dropped table, unless readers or streams still use it. Returns true if it is gone. */

@@ -195,10 +195,10 @@ public final class Tables {
     /** Creates the missing tables, and updates the options and indexes of the others. Blocks on the disk. */
     public synchronized void create(List<TableMetadata> wanted) throws IOException {
         for (var table : wanted) {
-            var known = stores.get(table.id());
-            if (known != null) {
-                known.alter(table.options());
-                known.defineIndexes(table.indexed());
+            var existing = stores.get(table.id());
+            if (existing != null) {
+                existing.alter(table.options());
+                existing.defineIndexes(table.indexed());
             } else {
                 var store = TableStore.create(context, table, directoryOf(table.id()));
                 onCreated.accept(store);

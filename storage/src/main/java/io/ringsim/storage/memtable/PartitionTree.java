@@ -226,9 +226,9 @@ final class PartitionTree {
             return Arrays.copyOfRange(node.entries, from, node.size);
         }
         for (int i = node.childFor(prefix, key); i < node.size; i++) {
-            var found = after(node.child(i), prefix, key, inclusive);
-            if (found.length > 0) {
-                return found;
+            var successors = after(node.child(i), prefix, key, inclusive);
+            if (successors.length > 0) {
+                return successors;
             }
         }
         return new Entry[0];

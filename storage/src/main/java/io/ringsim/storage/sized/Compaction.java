@@ -61,14 +61,14 @@ public enum Compaction {
     /**
      * Returns the size of an SSTable of LCS or UCS. The formula for UCS is that of {@code Controller#getNumShards}.
      *
-     * @param given the size that the table states, or 0
+     * @param configuredBytes the size that the table states, or 0
      */
-    long shardBytes(long tableBytes, long given) {
+    long shardBytes(long tableBytes, long configuredBytes) {
         double doublings =
                 StrictMath.log(Math.max(1, (double) tableBytes / (UNIFIED_BYTES * BASE_SHARDS))) / StrictMath.log(2);
         long shards = (long) BASE_SHARDS << Math.round(doublings * (1 - SSTABLE_GROWTH));
         long usual = this == LEVELED ? LEVELED_BYTES : tableBytes / shards + 1;
-        return Math.max(given > 0 ? given : usual, tableBytes / SHARDS_MAX);
+        return Math.max(configuredBytes > 0 ? configuredBytes : usual, tableBytes / SHARDS_MAX);
     }
 
     /** {@return a phrase for the way in which the strategy divides a table} */

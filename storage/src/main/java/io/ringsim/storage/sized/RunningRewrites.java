@@ -79,9 +79,9 @@ final class RunningRewrites {
     /** Returns the names of a table's files that are being rewritten. */
     Set<String> files(TableId table) {
         var names = new TreeSet<String>();
-        for (var each : running) {
-            if (each.rewrite().table().equals(table)) {
-                each.rewrite().inputs().forEach(input -> names.add(input.name()));
+        for (var task : running) {
+            if (task.rewrite().table().equals(table)) {
+                task.rewrite().inputs().forEach(input -> names.add(input.name()));
             }
         }
         return names;
@@ -99,17 +99,17 @@ final class RunningRewrites {
     /** Divides at most {@link #untilNextEnd} bytes among the threads. */
     void advance(long bytes) {
         long share = bytes / running.size();
-        running.replaceAll(each -> new Running(each.rewrite(), each.copied() + share));
+        running.replaceAll(task -> new Running(task.rewrite(), task.copied() + share));
         copied += share * running.size();
     }
 
     /** Removes and returns the rewrites whose copies are complete. */
     List<Rewrite> takeComplete() {
         var complete = running.stream()
-                .filter(each -> each.remaining() == 0)
+                .filter(task -> task.remaining() == 0)
                 .map(Running::rewrite)
                 .toList();
-        running.removeIf(each -> each.remaining() == 0);
+        running.removeIf(task -> task.remaining() == 0);
         complete.forEach(rewrite -> copied -= rewrite.bytes());
         return complete;
     }

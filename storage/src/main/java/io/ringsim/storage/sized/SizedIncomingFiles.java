@@ -32,7 +32,9 @@ final class SizedIncomingFiles {
     }
 
     int count() {
-        return files.values().stream().mapToInt(each -> each.size()).sum();
+        return files.values().stream()
+                .mapToInt(sessionFiles -> sessionFiles.size())
+                .sum();
     }
 
     void begin(ReceiveId id, long size) {
@@ -69,7 +71,7 @@ final class SizedIncomingFiles {
     }
 
     void append(ReceiveId id, int sequence, long length) {
-        of(id).merge(sequence, EMPTY.more(length), (file, more) -> file.more(more.bytes()));
+        of(id).merge(sequence, EMPTY.more(length), (file, added) -> file.more(added.bytes()));
         bytes += length;
     }
 

@@ -14,7 +14,7 @@ final class BlockCheck {
     private final Comparator<Bytes> order;
     private final Optional<ColumnIndex> columns;
     private Position last = Position.BOTTOM;
-    private boolean any;
+    private boolean hasItems;
     private int block;
     private Optional<String> problem = Optional.empty();
 
@@ -25,22 +25,22 @@ final class BlockCheck {
 
     void add(Unfiltered item) {
         var position = item.position();
-        if (any && last.compareTo(position, order) >= 0) {
+        if (hasItems && last.compareTo(position, order) >= 0) {
             problem = Optional.of(position + " is out of order after " + last);
         }
         if (columns.isPresent()) {
             var blocks = columns.get().blocks();
-            if (any && last.equals(blocks.get(block).last())) {
+            if (hasItems && last.equals(blocks.get(block).last())) {
                 block++;
                 if (block == blocks.size() || !blocks.get(block).first().equals(position)) {
                     problem = Optional.of("no column index block starts at " + position);
                     block = Math.min(block, blocks.size() - 1);
                 }
-            } else if (!any && !blocks.get(0).first().equals(position)) {
+            } else if (!hasItems && !blocks.get(0).first().equals(position)) {
                 problem = Optional.of("the first column index block does not start at " + position);
             }
         }
-        any = true;
+        hasItems = true;
         last = position;
     }
 

@@ -102,32 +102,32 @@ final class BlockReader {
                 throw new MalformedException("a row or marker has " + item.remaining() + " unexpected trailing bytes");
             }
         } catch (MalformedException cause) {
-            throw cursor.corrupt(String.valueOf(cause.getMessage()));
+            throw cursor.corrupt(String.valueOf(cause.getMessage()), cause);
         }
     }
 
-    private void offer(Unfiltered found, boolean isRow, Collection<Unfiltered> into) {
+    private void offer(Unfiltered unfiltered, boolean isRow, Collection<Unfiltered> into) {
         if (!inside) {
             enter(into);
         }
         var edge = parts.get(current).slice().to();
-        while (!(isRow && edge.isEdge()) && found.position().compareTo(edge, order) >= 0) {
+        while (!(isRow && edge.isEdge()) && unfiltered.position().compareTo(edge, order) >= 0) {
             leave(into);
             if (finished) {
                 return;
             }
             var from = parts.get(current).slice().from();
-            if (found.position().compareTo(from, order) <= 0) {
-                pass(found);
+            if (unfiltered.position().compareTo(from, order) <= 0) {
+                pass(unfiltered);
                 return;
             }
             enter(into);
             edge = parts.get(current).slice().to();
         }
-        if (found instanceof RangeTombstoneMarker marker) {
+        if (unfiltered instanceof RangeTombstoneMarker marker) {
             open = marker.after();
         }
-        into.add(found);
+        into.add(unfiltered);
     }
 
     /**
@@ -152,8 +152,8 @@ final class BlockReader {
         return false;
     }
 
-    private void pass(Unfiltered found) {
-        if (found instanceof RangeTombstoneMarker marker) {
+    private void pass(Unfiltered unfiltered) {
+        if (unfiltered instanceof RangeTombstoneMarker marker) {
             open = marker.after();
         }
     }

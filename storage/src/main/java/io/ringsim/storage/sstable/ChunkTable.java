@@ -179,8 +179,8 @@ final class ChunkTable {
         if (starts.length == 0) {
             return (int) (position / chunkLength);
         }
-        int found = Arrays.binarySearch(starts, position);
-        return found >= 0 ? found : -found - 2;
+        int index = Arrays.binarySearch(starts, position);
+        return index >= 0 ? index : -index - 2;
     }
 
     /** Returns the offset of a chunk in the uncompressed data. */

@@ -98,7 +98,7 @@ public final class ContentReceiver implements Closeable {
                 content.get().take(bytes);
             }
         } catch (MalformedException | IllegalArgumentException cause) {
-            throw corrupt(String.valueOf(cause.getMessage()));
+            throw corrupt(String.valueOf(cause.getMessage()), cause);
         } finally {
             received += before - bytes.remaining();
         }
@@ -124,6 +124,12 @@ public final class ContentReceiver implements Closeable {
 
     private CorruptFileException corrupt(String problem) {
         return new CorruptFileException(name, received, "received corrupt data: " + problem, REMEDY);
+    }
+
+    private CorruptFileException corrupt(String problem, Throwable cause) {
+        var corrupt = corrupt(problem);
+        corrupt.initCause(cause);
+        return corrupt;
     }
 
     /**

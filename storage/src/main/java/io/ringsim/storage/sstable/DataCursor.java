@@ -127,4 +127,8 @@ final class DataCursor {
     CorruptFileException corrupt(String problem) {
         return file.corrupt(position, problem);
     }
+
+    CorruptFileException corrupt(String problem, Throwable cause) {
+        return file.corrupt(position, problem, cause);
+    }
 }

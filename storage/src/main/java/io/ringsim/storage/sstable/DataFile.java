@@ -91,8 +91,8 @@ final class DataFile implements Closeable {
      * until the next read with the same buffers.
      */
     ByteBuffer chunk(int index, ReadBuffers buffers) throws IOException {
-        var known = buffers.cached(number, index);
-        return known != null ? known : buffers.cache(number, index, read(index, buffers));
+        var cached = buffers.cached(number, index);
+        return cached != null ? cached : buffers.cache(number, index, read(index, buffers));
     }
 
     private ByteBuffer read(int index, ReadBuffers buffers) throws IOException {
@@ -113,7 +113,7 @@ final class DataFile implements Closeable {
             buffers.compressor(compression).decompress(stored, plain, plainLength);
             return ByteBuffer.wrap(plain, 0, plainLength).slice();
         } catch (MalformedException cause) {
-            throw Header.corrupt(file.path(), offset, "chunk " + index + ": " + cause.getMessage());
+            throw Header.corrupt(file.path(), offset, "chunk " + index + ": " + cause.getMessage(), cause);
         } catch (InternalError fault) {
             throw new IOException(
                     file.path() + " at offset " + offset
@@ -127,6 +127,12 @@ final class DataFile implements Closeable {
         int chunk = Math.min(table.chunkAt(Math.max(0, position)), table.chunks());
         return Header.corrupt(
                 file.path(), table.offset(chunk), problem + " at position " + position + " of the uncompressed data");
+    }
+
+    CorruptFileException corrupt(long position, String problem, Throwable cause) {
+        var corrupt = corrupt(position, problem);
+        corrupt.initCause(cause);
+        return corrupt;
     }
 
     @Override

@@ -200,8 +200,8 @@ final class EntireSSTableReceiver implements SSTableStreamDecoder {
             header.put(content.slice(content.position(), partLength));
             content.position(content.position() + partLength);
             if (!header.hasRemaining()) {
-                var known = DataHeader.read(header.flip(), file.path());
-                table = context.components().chunks(known, statistics);
+                var dataHeader = DataHeader.read(header.flip(), file.path());
+                table = context.components().chunks(dataHeader, statistics);
                 if (table.fileSize() != part.size()
                         || table.dataLength() != statistics.content().dataLength()) {
                     throw new MalformedException("the chunk lengths do not match the data size in the statistics");

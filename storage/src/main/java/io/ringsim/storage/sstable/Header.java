@@ -57,4 +57,8 @@ final class Header {
     static CorruptFileException corrupt(String path, long offset, String problem) {
         return new CorruptFileException(path, offset, problem, REMEDY);
     }
+
+    static CorruptFileException corrupt(String path, long offset, String problem, Throwable cause) {
+        return new CorruptFileException(path, offset, problem, REMEDY, cause);
+    }
 }

@@ -69,10 +69,10 @@ final class IndexFile implements Closeable {
         try {
             long position = body.getLong();
             while (body.hasRemaining()) {
-                boolean found = skipKey(body, key.bytes());
+                boolean isMatch = skipKey(body, key.bytes());
                 long size = size(body, position);
                 long columns = Varint.get(body);
-                if (found) {
+                if (isMatch) {
                     return Optional.of(new IndexEntry(position, size, columns(columns, size, buffers)));
                 }
                 position += size;
@@ -117,7 +117,7 @@ final class IndexFile implements Closeable {
         try {
             return Optional.of(ColumnIndex.read(columnsBody(offset, buffers), partitionSize));
         } catch (MalformedException cause) {
-            throw Header.corrupt(file.path(), offset, "column index: " + cause.getMessage());
+            throw Header.corrupt(file.path(), offset, "column index: " + cause.getMessage(), cause);
         }
     }
 
@@ -200,7 +200,8 @@ final class IndexFile implements Closeable {
     }
 
     CorruptFileException corrupt(int block, MalformedException cause) {
-        return Header.corrupt(file.path(), summary.offset(block), "malformed index block: " + cause.getMessage());
+        return Header.corrupt(
+                file.path(), summary.offset(block), "malformed index block: " + cause.getMessage(), cause);
     }
 
     long dataLength() {
@@ -248,7 +249,7 @@ final class IndexFile implements Closeable {
             } catch (MalformedException cause) {
                 throw corrupt(block, cause);
             } catch (IllegalArgumentException cause) {
-                throw Header.corrupt(file.path(), summary.offset(block), String.valueOf(cause.getMessage()));
+                throw Header.corrupt(file.path(), summary.offset(block), String.valueOf(cause.getMessage()), cause);
             }
             end = summary.offset(block) + summary.length(block);
         }

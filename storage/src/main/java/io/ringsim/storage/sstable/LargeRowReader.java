@@ -78,7 +78,7 @@ final class LargeRowReader implements Iterator<Cell> {
                 return decoder.read(window);
             } catch (MalformedException incomplete) {
                 if (cursor.position() == end) {
-                    throw cursor.corrupt(String.valueOf(incomplete.getMessage()));
+                    throw cursor.corrupt(String.valueOf(incomplete.getMessage()), incomplete);
                 }
                 extendWindow(window.position(start));
             }
@@ -86,8 +86,8 @@ final class LargeRowReader implements Iterator<Cell> {
     }
 
     private void extendWindow(ByteBuffer undecoded) throws IOException {
-        int more = (int) Math.min(Math.max(WINDOW_BYTES, undecoded.remaining()), end - cursor.position());
-        window = ByteBuffer.allocate(undecoded.remaining() + more).put(undecoded);
+        int addedBytes = (int) Math.min(Math.max(WINDOW_BYTES, undecoded.remaining()), end - cursor.position());
+        window = ByteBuffer.allocate(undecoded.remaining() + addedBytes).put(undecoded);
         while (window.hasRemaining()) {
             window.put(cursor.take(cursor.upToChunkEnd(window.remaining())));
         }

@@ -42,7 +42,7 @@ final class Lz4 implements Compressor {
                 throw new MalformedException("a chunk decompresses to " + filled + " bytes instead of " + length);
             }
         } catch (LZ4Exception refused) {
-            throw new MalformedException("invalid LZ4 chunk: " + refused.getMessage());
+            throw new MalformedException("invalid LZ4 chunk: " + refused.getMessage(), refused);
         }
     }
 }

@@ -27,12 +27,12 @@ final class ParallelFsync {
 
     /** Blocks until all files are fsynced. After a failure, waits for the running fsyncs and then throws. */
     static void of(Collection<TrickleFsyncFile> files, WriteBehind background) throws IOException {
-        var all = new ParallelFsync(files);
+        var fsync = new ParallelFsync(files);
         for (int i = 1; i < files.size(); i++) {
-            background.submit(all::forceOne);
+            background.submit(fsync::forceOne);
         }
-        while (all.forceOne()) {}
-        all.await();
+        while (fsync.forceOne()) {}
+        fsync.await();
     }
 
     /** Fsyncs the next file. Returns false if no file is left. */

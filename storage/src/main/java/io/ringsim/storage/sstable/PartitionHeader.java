@@ -70,7 +70,7 @@ public record PartitionHeader(Bytes key, Deletion deletion, RowData staticRow) {
             }
             throw new MalformedException("expected a static row, but found a range tombstone marker");
         } catch (MalformedException cause) {
-            throw from.corrupt("malformed partition at position " + start + ": " + cause.getMessage());
+            throw from.corrupt("malformed partition at position " + start + ": " + cause.getMessage(), cause);
         }
     }
 

@@ -107,7 +107,7 @@ public final class PartitionScanner implements Iterator<UnfilteredRows> {
         try {
             key = Key.of(partitioner, bytes);
         } catch (IllegalArgumentException cause) {
-            throw file.corrupt(next, "invalid partition key: " + cause.getMessage());
+            throw file.corrupt(next, "invalid partition key: " + cause.getMessage(), cause);
         }
         if (last != null && last.compareTo(key) >= 0) {
             throw file.corrupt(next, "key " + key + " is out of order after " + last);

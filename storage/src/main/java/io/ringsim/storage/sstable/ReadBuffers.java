@@ -96,12 +96,12 @@ final class ReadBuffers {
     }
 
     /** Caches a chunk, unless it is memory-mapped: caching would then keep the mapping alive. */
-    ByteBuffer cache(long file, int index, ByteBuffer found) {
-        if (!found.isDirect()) {
+    ByteBuffer cache(long file, int index, ByteBuffer buffer) {
+        if (!buffer.isDirect()) {
             owner = file;
             chunk = index;
-            content = found;
+            content = buffer;
         }
-        return found;
+        return buffer;
     }
 }

@@ -54,6 +54,7 @@ public final class SSTableVerifier {
         void run() throws IOException;
     }
 
+    @SuppressWarnings("PMD.PreserveStackTrace") // rethrows the unwrapped IOException
     private boolean check(Check check) throws IOException {
         try {
             check.run();
@@ -74,13 +75,13 @@ public final class SSTableVerifier {
         if (!check(() -> statistics.add(readStatistics()))) {
             return;
         }
-        var known = statistics.get(0);
-        for (var component : known.allComponents()) {
-            check(() -> verify(component, known));
+        var stored = statistics.get(0);
+        for (var component : stored.allComponents()) {
+            check(() -> verify(component, stored));
         }
         if (problems.isEmpty()) {
             check(() -> {
-                try (var files = OpenFiles.open(disk, directory, id, known)) {
+                try (var files = OpenFiles.open(disk, directory, id, stored)) {
                     verify(files);
                 }
             });
@@ -92,32 +93,32 @@ public final class SSTableVerifier {
         try {
             return Statistics.read(disk, path);
         } catch (NoSuchFileException missing) {
-            throw Header.corrupt(path, 0, "the file is missing");
+            throw Header.corrupt(path, 0, "the file is missing", missing);
         }
     }
 
-    private void verify(Component component, Statistics known) throws IOException {
+    private void verify(Component component, Statistics stored) throws IOException {
         var path = path(component);
         if (!disk.exists(path)) {
             throw Header.corrupt(path, 0, "the file is missing");
         }
         switch (component) {
-            case DATA -> verifyWhole(path, new CRC32(), known.part(component).orElseThrow());
-            case INDEX -> verifyWhole(path, new CRC32C(), known.part(component).orElseThrow());
+            case DATA -> verifyWhole(path, new CRC32(), stored.part(component).orElseThrow());
+            case INDEX -> verifyWhole(path, new CRC32C(), stored.part(component).orElseThrow());
             case SUMMARY, FILTER, COMPRESSION_INFO -> {
-                var part = known.part(component).orElseThrow();
+                var part = stored.part(component).orElseThrow();
                 var file = SmallFile.read(disk, path, component);
                 if (file.check() != part.check() || file.size() != part.size()) {
                     throw Header.corrupt(path, 0, "the file is intact, but belongs to another SSTable");
                 }
             }
             case DIGEST -> {
-                long digest = known.part(Component.DATA).orElseThrow().check() & 0xFFFF_FFFFL;
+                long digest = stored.part(Component.DATA).orElseThrow().check() & 0xFFFF_FFFFL;
                 if (!SSTableFiles.readText(disk, path).equals(Long.toString(digest))) {
                     throw Header.corrupt(path, 0, "the digest does not match that of the data, " + digest);
                 }
             }
-            case TOC -> SSTableFiles.checkContents(disk, path, known.allComponents());
+            case TOC -> SSTableFiles.checkContents(disk, path, stored.allComponents());
             case STATISTICS -> {}
         }
     }
@@ -145,12 +146,13 @@ public final class SSTableVerifier {
     }
 
     private void verify(OpenFiles files) throws IOException {
-        var known = files.statistics();
-        var table = known.table();
+        var stored = files.statistics();
+        var table = stored.table();
         var data = files.data();
-        var scanner = new PartitionScanner(data, table, known.partitioner(), List.of(files.whole(known.partitioner())));
+        var scanner =
+                new PartitionScanner(data, table, stored.partitioner(), List.of(files.whole(stored.partitioner())));
         var content = new ContentStatistics(table.comparator());
-        var found = new ArrayList<Key>(1);
+        var lastKey = new ArrayList<Key>(1);
         long end = files.index().forEach(new ReadBuffers(), (key, entry) -> {
             if (!scanner.hasNext() || scanner.position() != entry.position()) {
                 throw indexCorrupt(
@@ -177,10 +179,10 @@ public final class SSTableVerifier {
             blocks.finish().ifPresent(problem -> {
                 throw new UncheckedIOException(indexCorrupt(files, "the column index of key " + key + ": " + problem));
             });
-            if (found.isEmpty()) {
-                found.add(key);
+            if (lastKey.isEmpty()) {
+                lastKey.add(key);
             } else {
-                found.set(0, key);
+                lastKey.set(0, key);
             }
         });
         if (scanner.hasNext()) {
@@ -189,15 +191,15 @@ public final class SSTableVerifier {
         if (end != files.index().size()) {
             throw Header.corrupt(path(Component.INDEX), end, "unexpected bytes after the last index block");
         }
-        verify(known, content, found.get(0));
+        verify(stored, content, lastKey.get(0));
     }
 
     private CorruptFileException indexCorrupt(OpenFiles files, String problem) {
         return Header.corrupt(files.index().path(), Header.BYTES, problem);
     }
 
-    private void verify(Statistics known, ContentStatistics counted, Key last) throws CorruptFileException {
-        var recorded = known.content();
+    private void verify(Statistics stored, ContentStatistics counted, Key last) throws CorruptFileException {
+        var recorded = stored.content();
         var actual = counted.finish(recorded.dataLength(), recorded.dataFileSize(), recorded.origin());
         boolean same = actual.rows() == recorded.rows()
                 && actual.cells() == recorded.cells()
@@ -211,7 +213,7 @@ public final class SSTableVerifier {
                 && actual.maxTimestamp() <= recorded.maxTimestamp()
                 && actual.minLocalDeletionTime() >= recorded.minLocalDeletionTime()
                 && actual.maxLocalDeletionTime() <= recorded.maxLocalDeletionTime();
-        if (!last.equals(known.last()) || actual.partitions() != recorded.partitions() || !(same || within)) {
+        if (!last.equals(stored.last()) || actual.partitions() != recorded.partitions() || !(same || within)) {
             throw Header.corrupt(
                     path(Component.STATISTICS),
                     Header.BYTES,

@@ -162,11 +162,12 @@ public final class SSTableWriter implements Closeable {
 
     private static Partitioner partitionerOf(Key key) {
         var token = key.token();
-        return token instanceof LongToken
-                ? Partitioner.MURMUR3
-                : token instanceof BigIntegerToken
-                        ? Partitioner.RANDOM
-                        : token instanceof BytesToken ? Partitioner.BYTE_ORDERED : Partitioner.ORDER_PRESERVING;
+        if (token instanceof LongToken) {
+            return Partitioner.MURMUR3;
+        } else if (token instanceof BigIntegerToken) {
+            return Partitioner.RANDOM;
+        }
+        return token instanceof BytesToken ? Partitioner.BYTE_ORDERED : Partitioner.ORDER_PRESERVING;
     }
 
     /** Returns the number of partitions written so far. */

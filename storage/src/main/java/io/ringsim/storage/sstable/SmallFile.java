@@ -23,16 +23,16 @@ record SmallFile(ByteBuffer body, int check, long size) {
                 throw Header.corrupt(
                         path, size, "invalid size of " + size + " bytes for a " + component.suffix() + " file");
             }
-            var all = ByteBuffer.allocate((int) size);
-            file.readFully(all, 0);
-            all.flip();
-            Header.check(component, all, path);
+            var content = ByteBuffer.allocate((int) size);
+            file.readFully(content, 0);
+            content.flip();
+            Header.check(component, content, path);
             int end = (int) size - Integer.BYTES;
-            int check = crc(all.array(), end);
-            if (check != all.getInt(end)) {
+            int check = crc(content.array(), end);
+            if (check != content.getInt(end)) {
                 throw Header.corrupt(path, 0, "checksum mismatch");
             }
-            return new SmallFile(all.limit(end).slice(), check, size);
+            return new SmallFile(content.limit(end).slice(), check, size);
         }
     }
 
@@ -43,10 +43,10 @@ record SmallFile(ByteBuffer body, int check, long size) {
             throw new IOException(path + ": " + body.remaining()
                     + " bytes exceed the size limit of an SSTable component; split the data into several SSTables");
         }
-        var all = ByteBuffer.allocate(end + Integer.BYTES);
-        Header.write(component, all);
-        all.put(body.duplicate());
-        return all.putInt(crc(all.array(), end)).flip();
+        var content = ByteBuffer.allocate(end + Integer.BYTES);
+        Header.write(component, content);
+        content.put(body.duplicate());
+        return content.putInt(crc(content.array(), end)).flip();
     }
 
     /** Returns the CRC32C of the bytes before {@code end}. */

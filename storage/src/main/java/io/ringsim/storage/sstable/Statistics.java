@@ -83,7 +83,7 @@ record Statistics(
             }
             return read;
         } catch (IllegalArgumentException cause) {
-            throw new MalformedException(String.valueOf(cause.getMessage()));
+            throw new MalformedException(String.valueOf(cause.getMessage()), cause);
         }
     }
 

@@ -59,7 +59,7 @@ final class StreamedIndexBuilder {
         try {
             SectionFormat.readEntries(batch.slice(), this::add);
         } catch (MalformedException | IllegalArgumentException cause) {
-            throw corrupt(String.valueOf(cause.getMessage()));
+            throw corrupt(String.valueOf(cause.getMessage()), cause);
         }
     }
 
@@ -101,6 +101,12 @@ final class StreamedIndexBuilder {
 
     private CorruptFileException corrupt(String problem) {
         return new CorruptFileException(name, position, "received corrupt data: " + problem, ContentReceiver.REMEDY);
+    }
+
+    private CorruptFileException corrupt(String problem, Throwable cause) {
+        var corrupt = corrupt(problem);
+        corrupt.initCause(cause);
+        return corrupt;
     }
 
     Key first() {

@@ -121,8 +121,8 @@ final class Summary {
 
     /** Returns the block of the partition that starts at the data position. */
     int blockAt(long position) {
-        int found = Arrays.binarySearch(positions, 0, size, position);
-        return found >= 0 ? found : Math.max(0, -found - 2);
+        int index = Arrays.binarySearch(positions, 0, size, position);
+        return index >= 0 ? index : Math.max(0, -index - 2);
     }
 
     /** Returns the last block that has a smaller prefix, or has an equal prefix and satisfies {@code included}. */

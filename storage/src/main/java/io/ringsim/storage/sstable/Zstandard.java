@@ -41,7 +41,7 @@ final class Zstandard implements Compressor {
         try {
             filled = Zstd.decompressByteArray(to, 0, length, stored, 0, size);
         } catch (ZstdException refused) {
-            throw new MalformedException("invalid Zstandard chunk: " + refused.getMessage());
+            throw new MalformedException("invalid Zstandard chunk: " + refused.getMessage(), refused);
         }
         if (Zstd.isError(filled)) {
             throw new MalformedException("invalid Zstandard chunk: " + Zstd.getErrorName(filled));

@@ -130,15 +130,15 @@ final class Compactions {
      * saved.
      */
     void compactAll(Io.Outcome<? super Long> then) {
-        List<SSTableReader> all;
+        List<SSTableReader> idle;
         synchronized (this) {
-            all = store.view().sstables().stream().filter(this::isIdle).toList();
-            if (all.isEmpty() || !claim(all)) {
+            idle = store.view().sstables().stream().filter(this::isIdle).toList();
+            if (idle.isEmpty() || !claim(idle)) {
                 then.succeeded(0L);
                 return;
             }
         }
-        start(all, keepingAll(), then);
+        start(idle, keepingAll(), then);
     }
 
     /**

@@ -88,8 +88,8 @@ final class Flush {
 
     private Sealed seal() {
         store.observer().switched(store.tracker().switchMemtable());
-        var all = store.view().memtables();
-        var sealed = all.subList(0, all.size() - 1);
+        var memtables = store.view().memtables();
+        var sealed = memtables.subList(0, memtables.size() - 1);
         var logged = context.log().appended();
         return new Sealed(sealed, logged, context.writes().issue());
     }

@@ -48,6 +48,7 @@ final class IndexBuild {
     }
 
     /** Returns the durable index SSTable, which has the id of the base SSTable. */
+    @SuppressWarnings("PMD.PreserveStackTrace") // rethrows the unwrapped IOException
     SSTableReader run(TableIndex index, SSTableReader base) throws IOException {
         try {
             for (var partitions = base.scan(List.of()); partitions.hasNext(); ) {

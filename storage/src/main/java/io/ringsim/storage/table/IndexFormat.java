@@ -36,9 +36,9 @@ final class IndexFormat {
     /** Returns the token with each 00 byte written as 00 FF, then 00 00, then the key. */
     static Bytes clustering(Key base) {
         var out = new ByteArrayOutputStream();
-        for (byte each : sortable(base.token())) {
-            out.write(each);
-            if (each == 0) {
+        for (byte tokenByte : sortable(base.token())) {
+            out.write(tokenByte);
+            if (tokenByte == 0) {
                 out.write(ESCAPED_ZERO);
             }
         }

@@ -76,9 +76,9 @@ final class IndexedReads implements Iterator<UnfilteredRows> {
 
     private void fetch(TokenRange range) throws IOException {
         var from = last.map(Start::after).orElseGet(() -> start(range));
-        var found = find(from);
-        isIndexMissing = found.isEmpty();
-        var batch = found.orElse(List.of());
+        var matches = find(from);
+        isIndexMissing = matches.isEmpty();
+        var batch = matches.orElse(List.of());
         batch.stream().filter(key -> range.contains(key.token())).forEach(keys::add);
         if (trace.isEnabled() && candidates instanceof Candidates.Indexed && !isIndexMissing) {
             trace.step("Index lookup found " + keys.size() + " partitions in " + range);

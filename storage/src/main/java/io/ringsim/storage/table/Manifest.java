@@ -132,7 +132,7 @@ record Manifest(
                     Long.parseLong(next[1]),
                     oldCopies);
         } catch (IndexOutOfBoundsException | IllegalArgumentException | UnreadableException malformed) {
-            throw corrupt(path, "malformed content");
+            throw new CorruptFileException(path, 0, "malformed content", REMEDY, malformed);
         }
     }
 

@@ -81,11 +81,11 @@ public final class MemtablePool {
 
     /** Runs each queued write once, regardless of the budget, so that a store that stops or is full can reject them. */
     public void resumeAll() {
-        List<Runnable> all;
+        List<Runnable> waiters;
         synchronized (this) {
-            all = List.copyOf(waiting);
+            waiters = List.copyOf(waiting);
             waiting.clear();
         }
-        all.forEach(Runnable::run);
+        waiters.forEach(Runnable::run);
     }
 }

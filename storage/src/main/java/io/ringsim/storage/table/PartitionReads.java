@@ -208,18 +208,18 @@ final class PartitionReads {
      * remaining SSTables.
      */
     private UnfilteredRows newestFirst(Snapshot snapshot, PartitionQuery query, Tracing trace) throws IOException {
-        var found = Partition.empty(query.key());
+        var merged = Partition.empty(query.key());
         trace.step("Merging memtable contents");
         for (var memtable : snapshot.memtables()) {
             var partition = memtable.get(query.key());
             if (partition.isPresent()) {
-                found = found.merge(Partition.of(slices(partition.get(), query.slices(), false)), table);
+                merged = merged.merge(Partition.of(slices(partition.get(), query.slices(), false)), table);
             }
         }
         int read = 0;
         long storedBytes = 0;
         for (var sstable : snapshot.sstables()) {
-            var wanted = undecided(found, query, sstable.stats().maxTimestamp());
+            var wanted = undecided(merged, query, sstable.stats().maxTimestamp());
             if (wanted.isEmpty()) {
                 break;
             }
@@ -229,19 +229,19 @@ final class PartitionReads {
                 if (storedBytes > MAX_COLLECTED_BYTES) {
                     return all(snapshot, query.key(), query.slices(), query.reversed(), trace);
                 }
-                found = found.merge(Partition.of(sstable.read(entry.get(), query.key(), wanted, false)), table);
+                merged = merged.merge(Partition.of(sstable.read(entry.get(), query.key(), wanted, false)), table);
                 read++;
             }
         }
         if (trace.isEnabled()) {
             trace.step("Merged data from memtables and " + read + " sstables");
         }
-        return merge(List.of(slices(found, query.slices(), query.reversed())), query.key(), query.reversed());
+        return merge(List.of(slices(merged, query.slices(), query.reversed())), query.key(), query.reversed());
     }
 
     /** Returns the requested rows that data with the given timestamp or an older one could still change. */
-    private List<Slice> undecided(Partition found, PartitionQuery query, long timestamp) {
-        if (found.deletion().deletes(timestamp)) {
+    private List<Slice> undecided(Partition merged, PartitionQuery query, long timestamp) {
+        if (merged.deletion().deletes(timestamp)) {
             return List.of();
         }
         if (query.columns().isEmpty()) {
@@ -249,22 +249,22 @@ final class PartitionReads {
         }
         var undecided = new ArrayList<Slice>(query.slices().size());
         for (var slice : query.slices()) {
-            if (!isDecided(found, slice, query, timestamp)) {
+            if (!isDecided(merged, slice, query, timestamp)) {
                 undecided.add(slice);
             }
         }
         return undecided;
     }
 
-    private boolean isDecided(Partition found, Slice slice, PartitionQuery query, long timestamp) {
-        var row = found.row(slice.from().clustering(), table.comparator());
+    private boolean isDecided(Partition merged, Slice slice, PartitionQuery query, long timestamp) {
+        var row = merged.row(slice.from().clustering(), table.comparator());
         if (row.isEmpty()) {
             return false;
         }
-        boolean known = row.get().liveness().timestamp() > timestamp;
+        boolean isRowKnown = row.get().liveness().timestamp() > timestamp;
         // An older INSERT keeps a CQL row alive if another replica has deleted the cells
         // (SinglePartitionReadCommand#isRowComplete).
-        if (!known && table.comparator() instanceof CompositeType) {
+        if (!isRowKnown && table.comparator() instanceof CompositeType) {
             return false;
         }
         for (var column : query.columns()) {
@@ -272,9 +272,9 @@ final class PartitionReads {
             if (cell.isEmpty() || cell.get().isElement() || cell.get().timestamp() <= timestamp) {
                 return false;
             }
-            known |= cell.get().isLive(nowSeconds(query));
+            isRowKnown |= cell.get().isLive(nowSeconds(query));
         }
-        return known;
+        return isRowKnown;
     }
 
     private long nowSeconds(PartitionQuery query) {
@@ -311,24 +311,24 @@ final class PartitionReads {
             }
             return cached;
         }
-        var found = lookUp(sstable, key, trace);
-        found.ifPresent(
+        var indexEntry = lookUp(sstable, key, trace);
+        indexEntry.ifPresent(
                 entry -> keyCache.put(cacheKey, entry, key.bytes().size() + ENTRY_BYTES * (1L + entry.blocks())));
-        return found;
+        return indexEntry;
     }
 
     private static Optional<IndexEntry> lookUp(SSTableReader sstable, Key key, Tracing trace) throws IOException {
-        var found = sstable.locate(key);
-        if (found.isEmpty()) {
+        var indexEntry = sstable.locate(key);
+        if (indexEntry.isEmpty()) {
             if (trace.isEnabled()) {
                 trace.step("Partition index lookup complete (bloom filter false positive) for sstable " + sstable.id());
             }
         } else {
             if (trace.isEnabled()) {
-                trace.step(
-                        "Partition index with " + found.get().blocks() + " entries found for sstable " + sstable.id());
+                trace.step("Partition index with " + indexEntry.get().blocks() + " entries found for sstable "
+                        + sstable.id());
             }
         }
-        return found;
+        return indexEntry;
     }
 }

@@ -58,11 +58,11 @@ record QuarantineMark(Disk disk, String directory) {
     }
 
     private List<SSTableId> suspects() throws IOException {
-        var all = SSTableFiles.list(disk, directory);
+        var sstables = SSTableFiles.list(disk, directory);
         var named = read().lines().findFirst().map(path -> path.substring(path.lastIndexOf('/') + 1));
         return named.flatMap(SSTableId::ofFile)
-                .map(id -> all.stream().filter(id::equals).toList())
-                .orElse(all);
+                .map(id -> sstables.stream().filter(id::equals).toList())
+                .orElse(sstables);
     }
 
     private String read() throws IOException {

@@ -128,14 +128,18 @@ final class RangeReads {
             TableStore store, Memtable memtable, List<TokenRange> ranges, Optional<Start> from) {
         var partitions = from.isPresent()
                 ? memtable.from(from.get().key(), from.get().inclusive())
-                : ranges.isEmpty() || ranges.get(0).left().isMinimum()
-                        ? memtable.iterator()
-                        : memtable.from(new Key(ranges.get(0).left(), Bytes.EMPTY), true);
+                : fromFirstRange(memtable, ranges);
         return new Filtered<>(
                 partitions,
                 partition ->
                         ranges.isEmpty() || contains(ranges, partition.key().token()),
                 partition -> partition.read(store.table()));
+    }
+
+    private static Iterator<Partition> fromFirstRange(Memtable memtable, List<TokenRange> ranges) {
+        return ranges.isEmpty() || ranges.get(0).left().isMinimum()
+                ? memtable.iterator()
+                : memtable.from(new Key(ranges.get(0).left(), Bytes.EMPTY), true);
     }
 
     private static boolean contains(List<TokenRange> ranges, Token token) {
@@ -171,9 +175,9 @@ final class RangeReads {
             if (!hasNext() || next == null) {
                 throw new NoSuchElementException();
             }
-            var found = next;
+            var current = next;
             next = null;
-            return convert.apply(found);
+            return convert.apply(current);
         }
     }
 

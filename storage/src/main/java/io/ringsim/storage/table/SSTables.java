@@ -48,24 +48,24 @@ final class SSTables {
     static SSTables open(Disk disk, String directory) throws IOException {
         var names = disk.list(directory);
         var complete = SSTableFiles.complete(names);
-        var found = Manifest.read(disk, directory);
-        if (found.isEmpty() && !complete.isEmpty()) {
+        var storedManifest = Manifest.read(disk, directory);
+        if (storedManifest.isEmpty() && !complete.isEmpty()) {
             throw missing(directory, "manifest", "although the directory contains SSTables");
         }
-        var manifest = found.orElse(Manifest.EMPTY);
+        var manifest = storedManifest.orElse(Manifest.EMPTY);
         for (var id : manifest.sstables()) {
             if (!complete.contains(id)) {
                 throw missing(directory, id.fileName(Component.TOC), "although the manifest lists its SSTable");
             }
         }
-        if (found.isPresent()) {
+        if (storedManifest.isPresent()) {
             // The previous process may have ended before this fsync, and startup deletes files because of this
             // manifest.
             disk.syncDirectory(directory);
         }
         SSTableFiles.cleanTemporary(disk, directory);
         Manifest.cleanTemporary(disk, directory);
-        if (found.isEmpty()) {
+        if (storedManifest.isEmpty()) {
             manifest.prepare(disk, directory);
             Manifest.publish(disk, directory);
         }

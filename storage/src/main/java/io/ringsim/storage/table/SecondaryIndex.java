@@ -67,8 +67,8 @@ final class SecondaryIndex {
         var index = new SecondaryIndex(definition, context, id, base);
         try {
             SSTableFiles.cleanTemporary(context.disk(), index.directory);
-            for (var found : SSTableFiles.list(context.disk(), index.directory)) {
-                index.open(found);
+            for (var sstableId : SSTableFiles.list(context.disk(), index.directory)) {
+                index.open(sstableId);
             }
         } catch (IOException failed) {
             index.close();
@@ -198,6 +198,7 @@ final class SecondaryIndex {
         return Optional.of(new ArrayList<>(keys).subList(0, Math.min(limit, keys.size())));
     }
 
+    @SuppressWarnings("PMD.PreserveStackTrace") // rethrows the unwrapped IOException
     private void read(SSTableReader entries, Key term, Slice slice, int limit, NavigableSet<Key> keys)
             throws IOException {
         if (!entries.mayContain(term)) {

@@ -86,9 +86,9 @@ final class SecondaryIndexes {
             if (find(definition).isEmpty()) {
                 var index =
                         SecondaryIndex.open(definition, context, store.table().id(), sstables);
-                var more = new ArrayList<>(indexes);
-                more.add(index);
-                indexes = List.copyOf(more);
+                var extended = new ArrayList<>(indexes);
+                extended.add(index);
+                indexes = List.copyOf(extended);
                 context.writes().issue().await(); // Earlier writes may not have seen the new index.
                 index.cover(store.view().memtables());
                 Probe.INDEX_CREATED.reach();

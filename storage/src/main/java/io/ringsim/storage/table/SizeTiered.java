@@ -61,8 +61,9 @@ public record SizeTiered(int minThreshold, int maxThreshold, double bucketLow, d
         for (var table : tables.stream().sorted(Comparator.comparingLong(size)).toList()) {
             long bytes = size.applyAsLong(table);
             var bucket = buckets.stream()
-                    .filter(each -> (bytes > each.average * bucketLow && bytes < each.average * bucketHigh)
-                            || (bytes < minSSTableSize && each.average < minSSTableSize))
+                    .filter(candidate ->
+                            (bytes > candidate.average * bucketLow && bytes < candidate.average * bucketHigh)
+                                    || (bytes < minSSTableSize && candidate.average < minSSTableSize))
                     .findFirst()
                     .orElseGet(() -> {
                         var fresh = new Bucket<T>();

@@ -108,6 +108,7 @@ public final class TableAvailability {
     }
 
     /** Runs a task that reads the table's files, and quarantines the table if the task finds corruption. */
+    @SuppressWarnings("PMD.PreserveStackTrace") // rethrows the unwrapped IOException
     public <T> T guarded(Io.Task<T> task) throws IOException {
         try {
             return task.run();

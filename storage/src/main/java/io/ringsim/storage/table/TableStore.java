@@ -337,7 +337,7 @@ public final class TableStore {
     public static boolean isOlder(Disk disk, String directory, long version) throws IOException {
         try {
             return Manifest.read(disk, directory)
-                    .filter(found -> found.nextGeneration() < version)
+                    .filter(manifest -> manifest.nextGeneration() < version)
                     .isPresent();
         } catch (CorruptFileException corrupt) {
             return false;

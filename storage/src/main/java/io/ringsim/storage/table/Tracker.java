@@ -99,9 +99,9 @@ final class Tracker {
         var copies = new TreeMap<>(sstables.current().oldCopies());
         for (var sstable : view.sstables()) {
             if (Selection.Part.of(sstable, ranges).isPresent()) {
-                var all = new ArrayList<>(sstable.oldCopy());
-                all.addAll(ranges);
-                copies.put(sstable.id().generation(), TokenRange.normalise(all));
+                var oldRanges = new ArrayList<>(sstable.oldCopy());
+                oldRanges.addAll(ranges);
+                copies.put(sstable.id().generation(), TokenRange.normalise(oldRanges));
             }
         }
         return setOldCopies(copies);
@@ -130,9 +130,9 @@ final class Tracker {
      * view.
      */
     synchronized View empty(CommitLogPosition upTo) throws IOException {
-        var all = view;
-        sstables.replace(all.sstables(), List.of(), manifest -> manifest.flushedTo(upTo));
+        var previous = view;
+        sstables.replace(previous.sstables(), List.of(), manifest -> manifest.flushedTo(upTo));
         view = new View(List.of(memtable(upTo)), List.of());
-        return all;
+        return previous;
     }
 }

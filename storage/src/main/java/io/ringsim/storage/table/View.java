@@ -68,9 +68,9 @@ record View(List<Memtable> memtables, List<SSTableReader> sstables) {
     }
 
     View switchedTo(Memtable next) {
-        var more = new ArrayList<>(memtables);
-        more.add(next);
-        return new View(more, sstables);
+        var extended = new ArrayList<>(memtables);
+        extended.add(next);
+        return new View(extended, sstables);
     }
 
     View without(Memtable flushed) {

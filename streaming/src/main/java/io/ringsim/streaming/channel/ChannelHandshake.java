@@ -40,8 +40,8 @@ final class ChannelHandshake {
 
     /** An inbound connection that has presented its key and awaits the reply. */
     record PendingInbound(Bytes key, InboundChannel channel, Socket socket, OutputStream replies) {
-        void reply(boolean known) throws IOException {
-            ChannelHandshake.reply(replies, known ? ACCEPTED : KEY_UNKNOWN);
+        void reply(boolean isKeyKnown) throws IOException {
+            ChannelHandshake.reply(replies, isKeyKnown ? ACCEPTED : KEY_UNKNOWN);
             socket.setSoTimeout(0);
         }
     }

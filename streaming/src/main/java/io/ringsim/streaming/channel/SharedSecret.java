@@ -114,12 +114,12 @@ public final class SharedSecret {
         }
     }
 
-    private static SSLContext context(KeyPair own, List<PublicKey> trusted)
+    private static SSLContext context(KeyPair keyPair, List<PublicKey> trusted)
             throws GeneralSecurityException, IOException {
         var noPassword = new char[0];
         var store = KeyStore.getInstance("JKS");
         store.load(null, noPassword);
-        store.setKeyEntry(NAME, own.getPrivate(), noPassword, new Certificate[] {certificate(own)});
+        store.setKeyEntry(NAME, keyPair.getPrivate(), noPassword, new Certificate[] {certificate(keyPair)});
         return Tls.context(store, noPassword, new KeyHolders(trusted));
     }
 

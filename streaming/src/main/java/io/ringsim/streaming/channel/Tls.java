@@ -135,10 +135,10 @@ public final class Tls {
 
     private static KeyStore identity(Path certificates, Path key) throws IOException, GeneralSecurityException {
         var chain = certificates(certificates).toArray(Certificate[]::new);
-        var own = key(key);
-        requirePair(own, chain[0]);
+        var privateKey = key(key);
+        requirePair(privateKey, chain[0]);
         var identity = empty();
-        identity.setKeyEntry("host", own, NO_PASSWORD, chain);
+        identity.setKeyEntry("host", privateKey, NO_PASSWORD, chain);
         return usable(identity);
     }
 
@@ -161,8 +161,8 @@ public final class Tls {
     private static KeyStore usable(KeyStore identity) throws GeneralSecurityException {
         for (var alias : Collections.list(identity.aliases())) {
             if (identity.isKeyEntry(alias)
-                    && identity.getCertificate(alias) instanceof X509Certificate own
-                    && own.getNotAfter().toInstant().isAfter(Instant.now())) {
+                    && identity.getCertificate(alias) instanceof X509Certificate hostCertificate
+                    && hostCertificate.getNotAfter().toInstant().isAfter(Instant.now())) {
                 return identity;
             }
         }
@@ -258,12 +258,12 @@ public final class Tls {
     }
 
     private static PrivateKey key(Path path) throws IOException, GeneralSecurityException {
-        var found = PRIVATE_KEY.matcher(Source.text(path, Source.MAX_SETTINGS_BYTES));
-        if (!found.find()) {
+        var matcher = PRIVATE_KEY.matcher(Source.text(path, Source.MAX_SETTINGS_BYTES));
+        if (!matcher.find()) {
             throw new IOException(
                     path + " has no PRIVATE KEY block; convert the key with: openssl pkcs8 -topk8 -nocrypt");
         }
-        var spec = new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(found.group(1)));
+        var spec = new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(matcher.group(1)));
         for (var algorithm : List.of("RSA", "EC", "EdDSA")) {
             var key = key(spec, algorithm);
             if (key.isPresent()) {

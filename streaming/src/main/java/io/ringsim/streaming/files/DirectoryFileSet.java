@@ -173,8 +173,8 @@ final class DirectoryFileSet implements FileSet {
         return attempt(() -> {
             var staged = work().resolve(STAGED);
             var target = target();
-            for (var each : bottomUp(staged)) {
-                sync(each);
+            for (var path : bottomUp(staged)) {
+                sync(path);
             }
             if (Files.exists(target)) {
                 if (PlatformFiles.isPosix(target)) {
@@ -302,8 +302,8 @@ final class DirectoryFileSet implements FileSet {
     }
 
     private static void delete(Path directory) throws IOException {
-        for (var each : bottomUp(directory)) {
-            Files.delete(each);
+        for (var path : bottomUp(directory)) {
+            Files.delete(path);
         }
     }
 

@@ -383,7 +383,8 @@ final class FileFetch {
             return backingOff(next);
         }
         var guardian = Adapter.toClassic(context).actorSelection(transfer.member + "/system");
-        context.pipeToSelf(guardian.resolveOne(PROBE_TIMEOUT), (found, silent) -> new Probed(silent == null, reason));
+        context.pipeToSelf(
+                guardian.resolveOne(PROBE_TIMEOUT), (resolved, silent) -> new Probed(silent == null, reason));
         return probing(next);
     }
 

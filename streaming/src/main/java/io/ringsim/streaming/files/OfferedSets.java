@@ -82,15 +82,14 @@ final class OfferedSets extends AbstractBehavior<LocalStore.Command> {
         beingListed.add(select.selection());
         var content = calls.run(
                 () -> set.list().thenApply(files -> select(set, new FileListing(files), request, ranges.ranges())));
-        getContext()
-                .pipeToSelf(
-                        content,
-                        (selected, failure) -> failure != null
-                                ? new NotListed(select, "cannot list the source: " + FileSetCalls.describe(failure))
-                                : selected.isPresent()
-                                        ? new Listed(select, selected.get())
-                                        : new NotListed(
-                                                select, "the source changed during the transfer: fetch the set again"));
+        getContext().pipeToSelf(content, (selected, failure) -> {
+            if (failure != null) {
+                return new NotListed(select, "cannot list the source: " + FileSetCalls.describe(failure));
+            }
+            return selected.isPresent()
+                    ? new Listed(select, selected.get())
+                    : new NotListed(select, "the source changed during the transfer: fetch the set again");
+        });
         return this;
     }
 

@@ -81,16 +81,16 @@ final class IndexChanges {
         var tables = new TableChanges(schema, currentKeyspace);
         var id = tables.idOf(create.table());
         check(schema.keyspace(id.keyspace()).isPresent(), "Keyspace '" + id.keyspace() + "' doesn't exist");
-        var found = tables.find(id);
-        check(found.isPresent(), "Table '" + id.table() + "' doesn't exist");
-        var table = found.orElseThrow();
+        var existingTable = tables.find(id);
+        check(existingTable.isPresent(), "Table '" + id.table() + "' doesn't exist");
+        var table = existingTable.orElseThrow();
         ConfiguredTables.checkAlterable(table);
         var columns = SchemaCatalog.columnsOf(schema, table);
         check(
                 columns.stream().noneMatch(column -> column.type() == SimpleType.COUNTER),
                 "Secondary indexes on counter tables aren't supported");
         var column = columns.stream()
-                .filter(each -> each.name().equals(create.column()))
+                .filter(candidate -> candidate.name().equals(create.column()))
                 .findFirst()
                 .orElseThrow(() -> CqlError.invalid("Undefined column name " + create.column() + " in table " + id));
         checkTarget(column, columns, create.part());
@@ -105,7 +105,7 @@ final class IndexChanges {
         var part = create.part().isEmpty() && column.type().isMultiCell() ? "values" : create.part();
         var target = part.isEmpty() ? quoted : part + "(" + quoted + ")";
         options.put("target", target);
-        var name = create.name().map(given -> given.name()).orElseGet(() -> generateName(id, create.column()));
+        var name = create.name().map(indexName -> indexName.name()).orElseGet(() -> generateName(id, create.column()));
         if (!name.matches("\\w+")) {
             throw CqlError.config("Illegal index name " + name);
         }
@@ -165,7 +165,7 @@ final class IndexChanges {
     private static void checkTarget(Column column, List<Column> columns, String part) {
         boolean isOnlyKey = column.kind() == Kind.PARTITION_KEY
                 && columns.stream()
-                                .filter(each -> each.kind() == Kind.PARTITION_KEY)
+                                .filter(keyColumn -> keyColumn.kind() == Kind.PARTITION_KEY)
                                 .count()
                         == 1;
         check(!isOnlyKey, "Cannot create secondary index on the only partition key column " + column.name());
@@ -176,10 +176,10 @@ final class IndexChanges {
                         + (type == SimpleType.DURATION ? "duration columns" : type.describeWithDurations()));
         boolean isCollection = type instanceof ListType || type instanceof SetType || type instanceof MapType;
         boolean isFrozen = isCollection && !type.isMultiCell();
-        var given = part.isEmpty() ? "values" : part;
+        var targetKind = part.isEmpty() ? "values" : part;
         check(
                 !isFrozen || part.equals("full"),
-                "Cannot create " + given + "() index on frozen column " + column.name()
+                "Cannot create " + targetKind + "() index on frozen column " + column.name()
                         + ". Frozen collections are immutable and must be fully indexed by using the 'full("
                         + CqlName.quoted(column.name()) + ")' modifier");
         check(isFrozen || !part.equals("full"), "full() indexes can only be created on frozen collections");
@@ -216,8 +216,8 @@ final class IndexChanges {
 
     Optional<TableDefinition> find(String keyspace, String index) {
         return schema.tables(keyspace).stream()
-                .filter(table ->
-                        table.indexes().stream().anyMatch(each -> each.name().equals(index)))
+                .filter(table -> table.indexes().stream()
+                        .anyMatch(existing -> existing.name().equals(index)))
                 .findFirst();
     }
 

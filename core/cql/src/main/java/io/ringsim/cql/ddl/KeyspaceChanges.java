@@ -80,11 +80,11 @@ final class KeyspaceChanges {
                 throw CqlError.syntax("Unknown property '" + property + "'");
             }
         }
-        var given = properties.maps().get("replication");
-        check(given != null || !replication.isEmpty(), "Missing mandatory option 'replication'");
-        var map = given == null && !replication.isEmpty()
+        var requestedReplication = properties.maps().get("replication");
+        check(requestedReplication != null || !replication.isEmpty(), "Missing mandatory option 'replication'");
+        var map = requestedReplication == null
                 ? replication
-                : ReplicationParser.of(name, given == null ? new TreeMap<>() : given, replication, ring.datacenters());
+                : ReplicationParser.of(name, requestedReplication, replication, ring.datacenters());
         var durable = properties.texts().get("durable_writes");
         return new KeyspaceDefinition(
                 new Keyspace(name, ReplicationParser.strategy(map)),
@@ -112,15 +112,11 @@ final class KeyspaceChanges {
         if (name.equals(Role.KEYSPACE)) {
             checkAllDatacenters(definition.replication(), ring);
         }
-        return definition.equals(before.get())
-                ? SchemaChange.NO_CHANGE
-                : SchemaChange.of(
-                        schema.with(isSystem ? SystemKeyspace.described(definition) : definition),
-                        "UPDATED",
-                        TARGET,
-                        name,
-                        "",
-                        warnings(before.get(), definition, ring));
+        if (definition.equals(before.get())) {
+            return SchemaChange.NO_CHANGE;
+        }
+        var changed = schema.with(isSystem ? SystemKeyspace.described(definition) : definition);
+        return SchemaChange.of(changed, "UPDATED", TARGET, name, "", warnings(before.get(), definition, ring));
     }
 
     /** Logins need a local replica in Cassandra ({@code NetworkTopologyStrategy#validateExpectedOptions}). */

@@ -69,13 +69,15 @@ record PermissionStatements(Roles roles, String user, Optional<String> currentKe
     private static List<String> warnings(
             Statement.ChangePermissions change, AuthResource resource, Set<Permission> before) {
         var unchanged = resource.applicablePermissions().stream()
-                .filter(each -> change.permissions().contains(each) && before.contains(each) == change.isGrant())
+                .filter(permission ->
+                        change.permissions().contains(permission) && before.contains(permission) == change.isGrant())
                 .map(Permission::name)
                 .collect(Collectors.joining(", "));
-        return unchanged.isEmpty()
-                ? List.of()
-                : List.of("Role '" + change.grantee() + "' was " + (change.isGrant() ? "already" : "not") + " granted "
-                        + unchanged + " on " + resource);
+        if (unchanged.isEmpty()) {
+            return List.of();
+        }
+        return List.of("Role '" + change.grantee() + "' was " + (change.isGrant() ? "already" : "not") + " granted "
+                + unchanged + " on " + resource);
     }
 
     CqlResponse list(Statement.ListPermissions list) {
@@ -86,13 +88,15 @@ record PermissionStatements(Roles roles, String user, Optional<String> currentKe
         }
         var resource = list.resource().map(this::qualified);
         Stream.concat(resource.stream(), of.map(AuthResource::ofRole).stream())
-                .forEach(each -> check(roles.exists(each), each + " doesn't exist"));
+                .forEach(grantee -> check(roles.exists(grantee), grantee + " doesn't exist"));
         var grantees = of.map(role -> roles.grantedTo(role, true));
         var resources = resource.map(on -> list.isRecursive() ? on.chain() : List.of(on));
         var grants = roles.grants().stream()
-                .filter(grant -> grantees.map(all -> all.contains(grant.role())).orElse(true))
-                .filter(grant ->
-                        resources.map(all -> all.contains(grant.resource())).orElse(true))
+                .filter(grant -> grantees.map(granteeNames -> granteeNames.contains(grant.role()))
+                        .orElse(true))
+                .filter(grant -> resources
+                        .map(listedResources -> listedResources.contains(grant.resource()))
+                        .orElse(true))
                 .sorted(ORDER)
                 .toList();
         return response(grants, list.permissions());

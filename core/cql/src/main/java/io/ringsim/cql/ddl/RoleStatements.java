@@ -52,9 +52,9 @@ final class RoleStatements {
                     ? CqlError.invalid("org.apache.cassandra.auth.CassandraRoleManager doesn't support PASSWORD")
                     : CqlError.unauthorized("You have to be logged in and not anonymous to perform this request");
         }
-        var all = new Roles(schema, login.get().configuredUsers());
-        var roles = new RoleStatements(all, login.get().user());
-        var permissions = new PermissionStatements(all, login.get().user(), currentKeyspace);
+        var allRoles = new Roles(schema, login.get().configuredUsers());
+        var roles = new RoleStatements(allRoles, login.get().user());
+        var permissions = new PermissionStatements(allRoles, login.get().user(), currentKeyspace);
         if (statement instanceof Statement.CreateRole create) {
             return roles.create(create, micros);
         } else if (statement instanceof Statement.AlterRole alter) {

@@ -49,8 +49,8 @@ public final class Roles {
         memberships = schema.described(RoleMembership.KIND, Role.KEYSPACE).stream()
                 .map(RoleMembership::of)
                 .toList();
-        memberships.forEach(each -> byMember.computeIfAbsent(each.member(), any -> new ArrayList<>())
-                .add(each.role()));
+        memberships.forEach(membership -> byMember.computeIfAbsent(membership.member(), any -> new ArrayList<>())
+                .add(membership.role()));
         grants = schema.described(Grant.KIND, Role.KEYSPACE).stream()
                 .map(Grant::of)
                 .toList();
@@ -90,16 +90,16 @@ public final class Roles {
 
     /** Returns a role and the roles that were granted to it: directly, or also through other roles. */
     NavigableSet<String> grantedTo(String role, boolean isRecursive) {
-        var found = new TreeSet<>(List.of(role));
-        var pending = new ArrayDeque<>(found);
+        var grantedRoles = new TreeSet<>(List.of(role));
+        var pending = new ArrayDeque<>(grantedRoles);
         while (!pending.isEmpty()) {
             for (var granted : byMember.getOrDefault(pending.remove(), List.of())) {
-                if (found.add(granted) && isRecursive) {
+                if (grantedRoles.add(granted) && isRecursive) {
                     pending.add(granted);
                 }
             }
         }
-        return found;
+        return grantedRoles;
     }
 
     /** Returns true if the role is a superuser, or inherits that status. */
@@ -122,9 +122,9 @@ public final class Roles {
         if (SystemKeyspaceNames.ALL.contains(resource.keyspace())) {
             chain = chain.subList(0, chain.size() - 1); // ALL KEYSPACES excludes the system keyspaces
         }
-        for (var each : grantedTo(role, true)) {
-            if (isSuperuserItself(each)
-                    || chain.stream().anyMatch(on -> granted(each, on).contains(permission))) {
+        for (var grantedRole : grantedTo(role, true)) {
+            if (isSuperuserItself(grantedRole)
+                    || chain.stream().anyMatch(on -> granted(grantedRole, on).contains(permission))) {
                 return true;
             }
         }

@@ -52,8 +52,8 @@ final class SaiRules {
         var type = types.size() == 1 ? types.get(0) : column.type();
         checkTextOptions(column, type, options);
         checkVectorOptions(type, options);
-        types.forEach(
-                each -> check(each != SimpleType.BLOB && !(each instanceof CustomType), "Unsupported type: " + each));
+        types.forEach(partType -> check(
+                partType != SimpleType.BLOB && !(partType instanceof CustomType), "Unsupported type: " + partType));
         if (!(type instanceof VectorType vector)) {
             return List.of();
         }
@@ -67,18 +67,18 @@ final class SaiRules {
     }
 
     private static void checkTextOptions(Column column, CqlType type, SortedMap<String, String> options) {
-        var given = new TreeMap<>(options);
-        given.keySet().retainAll(TEXT_OPTIONS);
+        var textOptions = new TreeMap<>(options);
+        textOptions.keySet().retainAll(TEXT_OPTIONS);
         check(
-                given.isEmpty() || !column.isPrimaryKey(),
+                textOptions.isEmpty() || !column.isPrimaryKey(),
                 "Analysis options are not supported on primary key columns, but found "
-                        + given.entrySet().stream()
-                                .map(each -> "'" + each.getKey() + "': '" + each.getValue() + "'")
+                        + textOptions.entrySet().stream()
+                                .map(option -> "'" + option.getKey() + "': '" + option.getValue() + "'")
                                 .collect(Collectors.joining(", ", "{", "}")));
         check(
-                given.isEmpty() || type == SimpleType.TEXT || type == SimpleType.ASCII,
+                textOptions.isEmpty() || type == SimpleType.TEXT || type == SimpleType.ASCII,
                 "CQL type " + type + " cannot be analyzed.");
-        given.forEach((name, value) -> {
+        textOptions.forEach((name, value) -> {
             check(!value.isEmpty(), "Empty value for boolean option '" + name + "'");
             check(value.matches("(?i)true|false"), "Illegal value for boolean option '" + name + "': " + value);
         });

@@ -65,9 +65,9 @@ public final class SchemaCatalog {
         if (cached.isPresent()) {
             return cached;
         }
-        var found = schema.table(id).map(ConfiguredTables::forClients).map(this::tableOf);
-        found.ifPresent(table -> tables.put(id, table));
-        return found;
+        var resolvedTable = schema.table(id).map(ConfiguredTables::forClients).map(this::tableOf);
+        resolvedTable.ifPresent(table -> tables.put(id, table));
+        return resolvedTable;
     }
 
     /** Returns true unless a user-defined type that a table uses is defined differently in another catalog. */

@@ -51,7 +51,7 @@ final class TypeChanges {
         var types = UserTypeDefinitions.of(schema, keyspace);
         for (var field : create.fields()) {
             check(
-                    fields.stream().noneMatch(each -> each.name().equals(field.name())),
+                    fields.stream().noneMatch(existing -> existing.name().equals(field.name())),
                     "Duplicate field name '" + field.name() + "' in type '" + name + "'");
             add(fields, types, name, field);
         }
@@ -66,7 +66,7 @@ final class TypeChanges {
         check(type != SimpleType.COUNTER, "A user type cannot contain counters");
         check(!(type instanceof UserType) || !type.isMultiCell(), "A user type cannot contain non-frozen UDTs");
         check(
-                fields.stream().noneMatch(each -> each.name().equals(field.name())),
+                fields.stream().noneMatch(existing -> existing.name().equals(field.name())),
                 "Cannot add field " + field.name() + " to type " + types.keyspace() + "." + name
                         + ": a field with name " + field.name() + " already exists");
         fields.add(new UserType.Field(field.name(), type));
@@ -95,8 +95,8 @@ final class TypeChanges {
         if (alter.alteration() instanceof Statement.AddColumns adds) {
             if (adds.ifNotExists()
                     && fields.stream()
-                            .anyMatch(each ->
-                                    each.name().equals(adds.columns().get(0).name()))) {
+                            .anyMatch(existing ->
+                                    existing.name().equals(adds.columns().get(0).name()))) {
                 return SchemaChange.NO_CHANGE;
             }
             var types = UserTypeDefinitions.of(schema, keyspace);
@@ -116,7 +116,7 @@ final class TypeChanges {
                 }
                 check(index >= 0, "Unkown field " + renaming.from() + " in user type " + keyspace + "." + name);
                 check(
-                        fields.stream().noneMatch(each -> each.name().equals(renaming.to())),
+                        fields.stream().noneMatch(existing -> existing.name().equals(renaming.to())),
                         "Duplicate field name " + renaming.to() + " in type " + keyspace);
                 fields.set(
                         index,

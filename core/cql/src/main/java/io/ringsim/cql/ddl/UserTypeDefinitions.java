@@ -68,7 +68,7 @@ final class UserTypeDefinitions {
 
     static Optional<Described> described(Schema schema, String keyspace, String name) {
         return schema.described(KIND, keyspace).stream()
-                .filter(each -> each.title().equals(name))
+                .filter(definition -> definition.title().equals(name))
                 .findFirst();
     }
 

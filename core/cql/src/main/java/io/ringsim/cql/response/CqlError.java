@@ -3,6 +3,7 @@ package io.ringsim.cql.response;
 import com.datastax.oss.protocol.internal.ProtocolConstants.ErrorCode;
 import com.datastax.oss.protocol.internal.response.Error;
 import com.datastax.oss.protocol.internal.response.error.AlreadyExists;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A rejected or failed request, with the error response for the client. Any other exception thrown by a request, except
@@ -12,16 +13,28 @@ public sealed class CqlError extends RuntimeException permits InvalidRequestExce
     private final transient Error response;
 
     public CqlError(Error response) {
-        super(response.message, null, false, false);
+        this(response, null);
+    }
+
+    public CqlError(Error response, @Nullable Throwable cause) {
+        super(response.message, cause, false, false);
         this.response = response;
     }
 
     public static InvalidRequestException invalid(String message) {
-        return new InvalidRequestException(message);
+        return new InvalidRequestException(message, null);
+    }
+
+    public static InvalidRequestException invalid(String message, Throwable cause) {
+        return new InvalidRequestException(message, cause);
     }
 
     public static CqlError syntax(String message) {
         return new CqlError(new Error(ErrorCode.SYNTAX_ERROR, message));
+    }
+
+    public static CqlError syntax(String message, Throwable cause) {
+        return new CqlError(new Error(ErrorCode.SYNTAX_ERROR, message), cause);
     }
 
     /**
@@ -32,8 +45,16 @@ public sealed class CqlError extends RuntimeException permits InvalidRequestExce
         return new CqlError(new Error(ErrorCode.PROTOCOL_ERROR, message));
     }
 
+    public static CqlError protocol(String message, Throwable cause) {
+        return new CqlError(new Error(ErrorCode.PROTOCOL_ERROR, message), cause);
+    }
+
     public static CqlError config(String message) {
         return new CqlError(new Error(ErrorCode.CONFIG_ERROR, message));
+    }
+
+    public static CqlError config(String message, Throwable cause) {
+        return new CqlError(new Error(ErrorCode.CONFIG_ERROR, message), cause);
     }
 
     public static CqlError unauthorized(String message) {

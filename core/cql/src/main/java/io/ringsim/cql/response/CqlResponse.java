@@ -33,10 +33,12 @@ public record CqlResponse(Message message, List<String> warnings, Optional<UUID>
     }
 
     /** Returns a copy of this response with further warnings. */
-    public CqlResponse withWarnings(List<String> more) {
-        return more.isEmpty()
+    public CqlResponse withWarnings(List<String> addedWarnings) {
+        return addedWarnings.isEmpty()
                 ? this
                 : new CqlResponse(
-                        message, Stream.concat(warnings.stream(), more.stream()).toList(), trace);
+                        message,
+                        Stream.concat(warnings.stream(), addedWarnings.stream()).toList(),
+                        trace);
     }
 }

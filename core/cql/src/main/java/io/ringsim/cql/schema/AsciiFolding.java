@@ -21,7 +21,8 @@ final class AsciiFolding {
                     .lines()
                     .filter(line -> !line.startsWith("#"))
                     .map(line -> line.split(" ", 2))
-                    .forEach(parts -> parts[0].chars().forEach(each -> replacements.put((char) each, parts[1])));
+                    .forEach(parts ->
+                            parts[0].chars().forEach(character -> replacements.put((char) character, parts[1])));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -30,7 +31,7 @@ final class AsciiFolding {
 
     static String fold(String text) {
         return text.chars()
-                .mapToObj(each -> REPLACEMENTS.getOrDefault((char) each, String.valueOf((char) each)))
+                .mapToObj(character -> REPLACEMENTS.getOrDefault((char) character, String.valueOf((char) character)))
                 .collect(Collectors.joining());
     }
 }

@@ -25,13 +25,13 @@ final class CompactionOptions {
 
     private final SubOptions options;
 
-    private CompactionOptions(SortedMap<String, String> given) {
-        options = new SubOptions(given);
+    private CompactionOptions(SortedMap<String, String> requested) {
+        options = new SubOptions(requested);
     }
 
     /** Returns the validated option as the schema stores it, with the full class name and default thresholds. */
-    static SortedMap<String, String> stored(SortedMap<String, String> given) {
-        var stored = new TreeMap<>(given);
+    static SortedMap<String, String> stored(SortedMap<String, String> requested) {
+        var stored = new TreeMap<>(requested);
         var name = stored.remove("class");
         if (name == null) {
             throw config("Missing sub-option 'class' for the 'compaction' option");

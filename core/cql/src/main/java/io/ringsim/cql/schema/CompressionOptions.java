@@ -16,10 +16,10 @@ final class CompressionOptions {
     private CompressionOptions() {}
 
     /** Returns the validated option as the schema stores it, with the full class name and the chunk length. */
-    static SortedMap<String, String> stored(SortedMap<String, String> given) {
-        var options = new SubOptions(given);
-        var stored = new TreeMap<>(given);
-        if (!options.take("enabled").map(Boolean::parseBoolean).orElse(!given.isEmpty())) {
+    static SortedMap<String, String> stored(SortedMap<String, String> requested) {
+        var options = new SubOptions(requested);
+        var stored = new TreeMap<>(requested);
+        if (!options.take("enabled").map(Boolean::parseBoolean).orElse(!requested.isEmpty())) {
             require(
                     options.unknown().isEmpty(),
                     "If the 'enabled' option is set to false no other options must be specified");
@@ -93,7 +93,8 @@ final class CompressionOptions {
             throw config(
                     "ZstdCompressor cannot be loaded on this node. Use LZ4Compressor, or add com.github.luben:zstd-jni"
                             + " and set java.io.tmpdir to a writable directory that is not mounted noexec. Cause: "
-                            + failure);
+                            + failure,
+                    failure);
         }
     }
 }

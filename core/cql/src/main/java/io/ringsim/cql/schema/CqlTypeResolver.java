@@ -118,10 +118,10 @@ public record CqlTypeResolver(String keyspace, Function<String, Optional<UserTyp
         if (simple.isPresent()) {
             return simple.get();
         }
-        var given = name.keyspace().orElse(keyspace);
+        var typeKeyspace = name.keyspace().orElse(keyspace);
         check(
-                given.equals(keyspace),
-                "Statement on keyspace " + keyspace + " cannot refer to a user type in keyspace " + given
+                typeKeyspace.equals(keyspace),
+                "Statement on keyspace " + keyspace + " cannot refer to a user type in keyspace " + typeKeyspace
                         + "; user types can only be used in the keyspace they are defined in");
         return userTypes
                 .apply(name.name())

@@ -34,7 +34,7 @@ public record IndexedColumn(String name, String column, Target target, boolean i
         /** Parses an index target such as {@code keys(tags)}. */
         public static Target of(String text) {
             return Arrays.stream(values())
-                    .filter(each -> text.startsWith(each.name().toLowerCase(Locale.ROOT) + "("))
+                    .filter(candidate -> text.startsWith(candidate.name().toLowerCase(Locale.ROOT) + "("))
                     .findFirst()
                     .orElse(WHOLE);
         }

@@ -24,10 +24,10 @@ public final class ReplicationParser {
      */
     public static SortedMap<String, String> of(
             String keyspace,
-            SortedMap<String, String> given,
+            SortedMap<String, String> requested,
             SortedMap<String, String> before,
             List<String> datacenters) {
-        var map = new TreeMap<>(given);
+        var map = new TreeMap<>(requested);
         var name = map.remove("class");
         if (name == null) {
             throw CqlError.config("Missing replication strategy class");
@@ -57,9 +57,9 @@ public final class ReplicationParser {
         return map;
     }
 
-    private static void checkOptions(SortedMap<String, String> given, List<String> known, String strategy) {
-        for (var option : given.keySet()) {
-            if (!known.contains(option)) {
+    private static void checkOptions(SortedMap<String, String> options, List<String> allowedOptions, String strategy) {
+        for (var option : options.keySet()) {
+            if (!allowedOptions.contains(option)) {
                 throw CqlError.config("Unrecognized strategy option {" + option + "} passed to " + strategy);
             }
         }
@@ -72,7 +72,7 @@ public final class ReplicationParser {
                 throw CqlError.config("Replication factor must be non-negative, found " + factor);
             }
         } catch (NumberFormatException e) {
-            throw CqlError.config(String.valueOf(e.getMessage()));
+            throw CqlError.config(String.valueOf(e.getMessage()), e);
         }
     }
 

@@ -16,7 +16,7 @@ public record SaiOptions(boolean isCaseSensitive, boolean normalizes, boolean fo
                 Boolean.parseBoolean(options.get("normalize")),
                 Boolean.parseBoolean(options.get("ascii")),
                 Arrays.stream(Similarity.values())
-                        .filter(each -> each.name().equalsIgnoreCase(options.get("similarity_function")))
+                        .filter(function -> function.name().equalsIgnoreCase(options.get("similarity_function")))
                         .findFirst()
                         .orElse(Similarity.COSINE));
     }

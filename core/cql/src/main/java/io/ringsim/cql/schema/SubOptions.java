@@ -12,8 +12,8 @@ import java.util.function.Function;
 final class SubOptions {
     private final SortedMap<String, String> remaining;
 
-    SubOptions(SortedMap<String, String> given) {
-        remaining = new TreeMap<>(given);
+    SubOptions(SortedMap<String, String> options) {
+        remaining = new TreeMap<>(options);
     }
 
     Optional<String> take(String name) {
@@ -26,7 +26,7 @@ final class SubOptions {
             try {
                 return parser.apply(text);
             } catch (NumberFormatException e) {
-                throw config(error.apply(text));
+                throw config(error.apply(text), e);
             }
         });
     }

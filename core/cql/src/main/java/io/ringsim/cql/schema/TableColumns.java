@@ -22,7 +22,7 @@ public final class TableColumns {
 
     public static List<Column> of(Statement.CreateTable create, CqlTypeResolver types) {
         var table = create.name();
-        var given = new TreeMap<String, CqlType>();
+        var declaredTypes = new TreeMap<String, CqlType>();
         var statics = new ArrayList<String>();
         for (var column : create.columns()) {
             var type = types.of(column.type());
@@ -32,7 +32,7 @@ public final class TableColumns {
                             || user.parts().stream().noneMatch(CqlType::isMultiCell),
                     "Non-frozen UDTs with nested non-frozen collections are not supported");
             check(
-                    given.put(column.name(), type) == null,
+                    declaredTypes.put(column.name(), type) == null,
                     "Duplicate column '" + column.name() + "' declaration for table '" + table + "'");
             if (column.isStatic()) {
                 statics.add(column.name());
@@ -44,17 +44,17 @@ public final class TableColumns {
         check(create.primaryKeys().size() == 1, "Multiple" + errorSuffix);
         var key = create.primaryKeys().get(0);
         var columns = new ArrayList<Column>();
-        addKeys(columns, key.partition(), Kind.PARTITION_KEY, given, create, statics);
-        addKeys(columns, key.clustering(), Kind.CLUSTERING, given, create, statics);
+        addKeys(columns, key.partition(), Kind.PARTITION_KEY, declaredTypes, create, statics);
+        addKeys(columns, key.clustering(), Kind.CLUSTERING, declaredTypes, create, statics);
         check(
                 create.isCompact() || statics.isEmpty() || !key.clustering().isEmpty(),
                 "Static columns are only useful (and thus allowed) if the table has at least one clustering column");
-        given.forEach((name, type) ->
+        declaredTypes.forEach((name, type) ->
                 columns.add(new Column(name, statics.contains(name) ? Kind.STATIC : Kind.REGULAR, -1, false, type)));
         checkCounters(columns);
         checkOrder(key.clustering(), create.clusteringOrder());
         if (create.isCompact()) {
-            checkCompact(given, !statics.isEmpty(), !key.clustering().isEmpty());
+            checkCompact(declaredTypes, !statics.isEmpty(), !key.clustering().isEmpty());
         }
         return columns;
     }
@@ -73,8 +73,8 @@ public final class TableColumns {
     }
 
     /** Checks that the columns in CLUSTERING ORDER BY are a prefix of the clustering columns. */
-    private static void checkOrder(List<String> clustering, List<Statement.Ordering> given) {
-        var columns = given.stream().map(Statement.Ordering::column).toList();
+    private static void checkOrder(List<String> clustering, List<Statement.Ordering> orderings) {
+        var columns = orderings.stream().map(Statement.Ordering::column).toList();
         var others =
                 columns.stream().filter(column -> !clustering.contains(column)).toList();
         check(
@@ -96,7 +96,7 @@ public final class TableColumns {
             List<Column> columns,
             List<String> names,
             Kind kind,
-            SortedMap<String, CqlType> given,
+            SortedMap<String, CqlType> declaredTypes,
             Statement.CreateTable create,
             List<String> statics) {
         for (var name : names) {
@@ -104,7 +104,7 @@ public final class TableColumns {
                     columns.stream().noneMatch(column -> column.name().equals(name)),
                     "Duplicate column '" + name + "' in PRIMARY KEY clause for table '"
                             + create.name().name() + "'");
-            var type = given.remove(name);
+            var type = declaredTypes.remove(name);
             if (type == null) {
                 throw CqlError.invalid("Unknown column '" + name + "' referenced in PRIMARY KEY for table '"
                         + create.name().name() + "'");

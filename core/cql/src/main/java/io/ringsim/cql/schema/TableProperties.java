@@ -99,9 +99,9 @@ public final class TableProperties {
     }
 
     /** Returns the existing properties with the given properties validated and applied. */
-    public static SortedMap<String, String> with(SortedMap<String, String> before, Statement.Properties given) {
+    public static SortedMap<String, String> with(SortedMap<String, String> before, Statement.Properties requested) {
         var properties = new TreeMap<>(before);
-        given.texts().forEach((name, value) -> {
+        requested.texts().forEach((name, value) -> {
             check(name, false);
             if (name.endsWith("_chance") && !value.matches("[-+]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][-+]?\\d+)?")) {
                 throw CqlError.syntax("Invalid double value " + value + " for '" + name + "'");
@@ -111,12 +111,12 @@ public final class TableProperties {
             }
             properties.put(name, stored(name, value));
         });
-        given.maps().forEach((name, map) -> {
+        requested.maps().forEach((name, map) -> {
             check(name, true);
             properties.keySet().removeIf(key -> key.startsWith(name + "/"));
             stored(name, map).forEach((key, value) -> properties.put(name + "/" + key, value));
         });
-        if (!given.texts().containsKey(BLOOM) && given.maps().containsKey("compaction")) {
+        if (!requested.texts().containsKey(BLOOM) && requested.maps().containsKey("compaction")) {
             boolean isLeveled = properties.getOrDefault("compaction/class", "").endsWith(".LeveledCompactionStrategy");
             properties.put(BLOOM, isLeveled ? "0.1" : properties.getOrDefault(BLOOM, "0.01"));
         }
@@ -145,7 +145,7 @@ public final class TableProperties {
         var caching = map(properties, "caching");
         var compressor = map(properties, "compression").getOrDefault("class", "");
         var compression = Arrays.stream(TableOptions.Compression.values())
-                .filter(each -> compressor.toUpperCase(Locale.ROOT).contains(each.name()))
+                .filter(algorithm -> compressor.toUpperCase(Locale.ROOT).contains(algorithm.name()))
                 .findFirst()
                 .orElse(TableOptions.Compression.NONE);
         return new TableOptions(
@@ -193,7 +193,7 @@ public final class TableProperties {
         try {
             return SpeculativeRetry.parse(value).toString();
         } catch (IllegalArgumentException invalid) {
-            throw CqlError.config(String.valueOf(invalid.getMessage()));
+            throw config(String.valueOf(invalid.getMessage()), invalid);
         }
     }
 
@@ -214,7 +214,7 @@ public final class TableProperties {
             ValueText.parse(type, value);
             return value;
         } catch (InvalidValueException e) {
-            throw config("Invalid value for property '" + name + "': " + e.getMessage());
+            throw config("Invalid value for property '" + name + "': " + e.getMessage(), e);
         }
     }
 

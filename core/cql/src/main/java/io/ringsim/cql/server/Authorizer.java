@@ -32,12 +32,12 @@ final class Authorizer {
     @SuppressWarnings("ReferenceEquality") // comparing the content of two schemas is too slow for each request
     private Roles roles() {
         var current = schema.get();
-        var known = latest;
-        if (known.schema() != current) {
-            known = new Roles(current, configuredUsers);
-            latest = known;
+        var cachedRoles = latest;
+        if (cachedRoles.schema() != current) {
+            cachedRoles = new Roles(current, configuredUsers);
+            latest = cachedRoles;
         }
-        return known;
+        return cachedRoles;
     }
 
     /** Returns true unless the role of a connection was dropped or may no longer log in. */

@@ -72,7 +72,7 @@ final class BufferCodec implements PrimitiveCodec<WireBuffer> {
         try {
             return InetAddress.getByAddress(source.read(source.read()));
         } catch (UnknownHostException e) {
-            throw CqlError.protocol("Invalid address");
+            throw CqlError.protocol("Invalid address", e);
         }
     }
 
@@ -115,7 +115,7 @@ final class BufferCodec implements PrimitiveCodec<WireBuffer> {
                     .toString();
         } catch (CharacterCodingException e) {
             var start = HexFormat.of().formatHex(bytes, 0, Math.min(bytes.length, MAX_QUOTED_BYTES));
-            throw CqlError.protocol("Cannot decode string as UTF8: '" + start + "'; " + e);
+            throw CqlError.protocol("Cannot decode string as UTF8: '" + start + "'; " + e, e);
         }
     }
 

@@ -46,7 +46,7 @@ final class ConnectionCodec {
 
     /** Buffers received bytes. */
     void add(ByteString received) {
-        segments.ifPresentOrElse(each -> each.add(received), () -> splitter.add(received));
+        segments.ifPresentOrElse(framing -> framing.add(received), () -> splitter.add(received));
     }
 
     /**
@@ -111,13 +111,13 @@ final class ConnectionCodec {
             return RequestDecoder.decode(
                     WireBuffer.of(frame.toArray()), codec == PLAIN ? Compressor.none() : Lz4.COMPRESSOR);
         } catch (BufferUnderflowException e) {
-            throw CqlError.protocol("Not enough bytes to read the message");
+            throw CqlError.protocol("Not enough bytes to read the message", e);
         }
     }
 
     ByteString encode(int version, int stream, CqlResponse response) {
         var frame = codec.encode(frame(version, stream, response));
-        return segments.map(each -> each.wrap(frame)).orElseGet(() -> ByteString.fromArrayUnsafe(frame.array()));
+        return segments.map(framing -> framing.wrap(frame)).orElseGet(() -> ByteString.fromArrayUnsafe(frame.array()));
     }
 
     /**

@@ -91,9 +91,9 @@ final class CqlAuthenticator {
     private Login check(Schema currentSchema, String user, String password, String client) {
         var roles = new Roles(currentSchema, configuredUsers());
         var role = roles.find(user)
-                .filter(known -> passwords.isHashed(user)
+                .filter(storedRole -> passwords.isHashed(user)
                         ? passwords.matches(user, password)
-                        : PasswordHashes.matches(known.hash(), password))
+                        : PasswordHashes.matches(storedRole.hash(), password))
                 .orElseThrow(() -> badCredentials(user, client));
         if (!role.canLogIn()) {
             failures.record(user, client, "the role is not permitted to log in");

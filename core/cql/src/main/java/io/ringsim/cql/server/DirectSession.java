@@ -108,20 +108,21 @@ public final class DirectSession {
 
     @SuppressWarnings("NullAway") // the native-protocol library uses null for absent values and options
     private static QueryOptions options(List<Variables.Variable> variables, Parameters parameters) {
-        var given = parameters.values();
-        if (given.size() != variables.size()) {
-            throw CqlError.invalid("the statement has " + variables.size() + " bind markers, but " + given.size()
+        var arguments = parameters.values();
+        if (arguments.size() != variables.size()) {
+            throw CqlError.invalid("the statement has " + variables.size() + " bind markers, but " + arguments.size()
                     + " values were given");
         }
-        var values = new ArrayList<ByteBuffer>(given.size());
+        var values = new ArrayList<ByteBuffer>(arguments.size());
         for (var variable : variables) {
             try {
-                values.add(given.get(values.size())
+                values.add(arguments
+                        .get(values.size())
                         .serialize(variable.type())
                         .map(Bytes::toBuffer)
                         .orElse(null));
             } catch (InvalidValueException mismatch) {
-                throw CqlError.invalid("invalid value for " + variable.name() + ": " + mismatch.getMessage());
+                throw CqlError.invalid("invalid value for " + variable.name() + ": " + mismatch.getMessage(), mismatch);
             }
         }
         var serial = parameters.level().isLocal() ? ConsistencyLevel.LOCAL_SERIAL : ConsistencyLevel.SERIAL;

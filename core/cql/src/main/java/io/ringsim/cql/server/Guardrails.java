@@ -35,11 +35,12 @@ final class Guardrails {
     }
 
     /** Considers only the statement's own options, as {@code AlterSchemaStatement#validateDefaultTimeToLive} does. */
-    private static List<String> warnings(Statement.Properties given) {
-        var compaction = given.maps().get("compaction");
+    private static List<String> warnings(Statement.Properties properties) {
+        var compaction = properties.maps().get("compaction");
         return compaction != null
                         && compaction.getOrDefault("class", "").endsWith("TimeWindowCompactionStrategy")
-                        && given.texts()
+                        && properties
+                                .texts()
                                 .getOrDefault("default_time_to_live", "0")
                                 .equals("0")
                 ? List.of(ZERO_TTL)
@@ -51,7 +52,8 @@ final class Guardrails {
                 && level != ConsistencyLevel.LOCAL_ONE
                 && select.tableId()
                         .flatMap(table -> schema.keyspace(table.keyspace()))
-                        .filter(found -> found.keyspace().replication().replicationFactor() > 1)
+                        .filter(definition ->
+                                definition.keyspace().replication().replicationFactor() > 1)
                         .isPresent();
     }
 }

@@ -54,7 +54,7 @@ final class Lz4FrameCompressor implements Compressor<WireBuffer> {
                 return WireBuffer.of(plain);
             }
         } catch (LZ4Exception e) {
-            throw CqlError.protocol("A compressed frame is not valid LZ4 data");
+            throw CqlError.protocol("A compressed frame is not valid LZ4 data", e);
         }
         throw CqlError.protocol("A decompressed frame is shorter than its declared length");
     }

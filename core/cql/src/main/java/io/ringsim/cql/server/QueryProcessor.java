@@ -97,9 +97,9 @@ final class QueryProcessor {
 
     /** Returns a table. If it is unknown, first lets the node catch up, because the table may have just been created. */
     CompletionStage<Optional<CqlTable>> table(TableId id) {
-        var known = statements.table(id);
-        return known.isPresent()
-                ? CompletableFuture.completedFuture(known)
+        var knownTable = statements.table(id);
+        return knownTable.isPresent()
+                ? CompletableFuture.completedFuture(knownTable)
                 : catchUp().thenApply(state -> statements.table(id));
     }
 

@@ -261,11 +261,12 @@ final class RequestExecutor {
 
     @SuppressWarnings("ReferenceEquality") // an unset value is identified by this buffer instance
     private static Value value(@Nullable ByteBuffer value) {
-        return value == null
-                ? Value.NULL
-                : value == ProtocolConstants.UNSET_VALUE
-                        ? Value.UNSET
-                        : Value.of(Bytes.read(value.duplicate(), value.remaining()));
+        if (value == null) {
+            return Value.NULL;
+        }
+        return value == ProtocolConstants.UNSET_VALUE
+                ? Value.UNSET
+                : Value.of(Bytes.read(value.duplicate(), value.remaining()));
     }
 
     CompletionStage<CqlResponse> prepare(Prepare prepare) {
@@ -410,18 +411,28 @@ final class RequestExecutor {
                 budget);
         CompletionStage<List<BoundStatement>> entries = CompletableFuture.completedFuture(new ArrayList<>());
         for (int i = 0; i < batch.queriesOrIds.size(); i++) {
-            var given = batch.queriesOrIds.get(i);
+            var queryOrId = batch.queriesOrIds.get(i);
             var values = batch.values.get(i);
-            entries = entries.thenCombine(boundInBatch(given, values, batch.keyspace, request), (all, next) -> {
-                all.add(next);
-                return all;
-            });
+            entries = entries.thenCombine(
+                    boundInBatch(queryOrId, values, batch.keyspace, request), (boundSoFar, next) -> {
+                        boundSoFar.add(next);
+                        return boundSoFar;
+                    });
         }
-        var kind = batch.type == ProtocolConstants.BatchType.COUNTER
-                ? BatchKind.COUNTER
-                : batch.type == ProtocolConstants.BatchType.UNLOGGED ? BatchKind.UNLOGGED : BatchKind.LOGGED;
-        return entries.thenCompose(all -> intercepted(
-                all, Optional.of(kind), request, traced(() -> ProtocolBatch.batch(kind, all, request), trace)));
+        var kind = kindOf(batch);
+        return entries.thenCompose(boundStatements -> intercepted(
+                boundStatements,
+                Optional.of(kind),
+                request,
+                traced(() -> ProtocolBatch.batch(kind, boundStatements, request), trace)));
+    }
+
+    private static BatchKind kindOf(Batch batch) {
+        return switch (batch.type) {
+            case ProtocolConstants.BatchType.COUNTER -> BatchKind.COUNTER;
+            case ProtocolConstants.BatchType.UNLOGGED -> BatchKind.UNLOGGED;
+            default -> BatchKind.LOGGED;
+        };
     }
 
     Optional<String> currentKeyspace() {

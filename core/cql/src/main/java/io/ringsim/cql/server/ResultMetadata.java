@@ -55,7 +55,7 @@ final class ResultMetadata {
 
     /** Returns the response without the names and types of its columns. */
     static CqlResponse omitted(CqlResponse response) {
-        return changed(response, all -> new RowsMetadata(all.columnCount, all.pagingState, null, null));
+        return changed(response, original -> new RowsMetadata(original.columnCount, original.pagingState, null, null));
     }
 
     /**
@@ -68,9 +68,9 @@ final class ResultMetadata {
         } else if (request.resultMetadataId != null && !entry.resultId().equals(Bytes.of(request.resultMetadataId))) {
             return changed(
                     response,
-                    all -> new RowsMetadata(
-                            all.columnSpecs,
-                            all.pagingState,
+                    original -> new RowsMetadata(
+                            original.columnSpecs,
+                            original.pagingState,
                             null,
                             entry.resultId().toArray()));
         }

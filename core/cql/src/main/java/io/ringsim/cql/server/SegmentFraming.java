@@ -48,7 +48,7 @@ final class SegmentFraming {
             var payload = codec.decode(segmentHeader, buffer(buffered.take(end).drop(header))).payload;
             return Optional.of(ByteString.fromArrayUnsafe(payload.read(payload.readable())));
         } catch (CrcMismatchException e) {
-            throw CqlError.protocol(String.valueOf(e.getMessage()));
+            throw CqlError.protocol(String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -73,8 +73,8 @@ final class SegmentFraming {
         for (var part : parts) {
             size += ((WireBuffer) part).readable();
         }
-        var all = WireBuffer.ofSize(size);
-        parts.forEach(part -> all.writeReadable((WireBuffer) part));
-        return ByteString.fromArrayUnsafe(all.array());
+        var joined = WireBuffer.ofSize(size);
+        parts.forEach(part -> joined.writeReadable((WireBuffer) part));
+        return ByteString.fromArrayUnsafe(joined.array());
     }
 }

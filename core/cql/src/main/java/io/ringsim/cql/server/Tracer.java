@@ -51,10 +51,10 @@ final class Tracer {
     private static String kindOf(Message message) {
         if (message instanceof Prepare) {
             return "Preparing CQL3 query";
+        } else if (message instanceof Query) {
+            return "Execute CQL3 query";
         }
-        return message instanceof Query
-                ? "Execute CQL3 query"
-                : message instanceof Execute ? "Execute CQL3 prepared query" : "Execute batch of CQL3 queries";
+        return message instanceof Execute ? "Execute CQL3 prepared query" : "Execute batch of CQL3 queries";
     }
 
     private static List<Parameter> parameters(Message message, String text) {

@@ -60,7 +60,7 @@ record Aggregate(CqlType type, Expression of, Kind kind) {
             throw CqlError.invalid("Invalid call to function " + name
                     + ", none of its type signatures match (known type signatures: "
                     + NUMBERS.stream()
-                            .map(each -> "system." + name + " : (" + each + ") -> " + each)
+                            .map(numberType -> "system." + name + " : (" + numberType + ") -> " + numberType)
                             .collect(Collectors.joining(", "))
                     + ")");
         }

@@ -122,49 +122,50 @@ final class ColumnOperations {
     }
 
     private Operation part(Column column, Statement.Assignment assignment) {
+        return assignment.part().field().isPresent() ? setField(column, assignment) : setElement(column, assignment);
+    }
+
+    private Operation setField(Column column, Statement.Assignment assignment) {
+        var fieldName = assignment.part().field().orElseThrow();
+        var user = userType(column, assignment.toString());
+        int index = user.indexOf(fieldName);
+        check(index >= 0, "UDT column " + column.name() + " does not have a field named " + fieldName);
+        var value = terms.of(
+                assignment.value(),
+                new Receiver(
+                        column.name() + "." + fieldName,
+                        user.fields().get(index).type()));
+        return new Operation(column, false, builder -> {
+            var field = value.compute(builder.scope());
+            if (field.isNull()) {
+                builder.deleteElement(column, MultiCellValues.field(index));
+            } else if (field.isPresent()) {
+                builder.element(column, MultiCellValues.field(index), field.bytes());
+            }
+        });
+    }
+
+    private Operation setElement(Column column, Statement.Assignment assignment) {
         var type = column.type();
-        if (assignment.part().field().isPresent()) {
-            var user = userType(column, assignment.toString());
-            int index = user.indexOf(assignment.part().field().get());
-            check(
-                    index >= 0,
-                    "UDT column " + column.name() + " does not have a field named "
-                            + assignment.part().field().get());
-            var value = terms.of(
-                    assignment.value(),
-                    new Receiver(
-                            column.name() + "." + assignment.part().field().get(),
-                            user.fields().get(index).type()));
-            return new Operation(column, false, builder -> {
-                var field = value.compute(builder.scope());
-                if (field.isNull()) {
-                    builder.deleteElement(column, MultiCellValues.field(index));
-                } else if (field.isPresent()) {
-                    builder.element(column, MultiCellValues.field(index), field.bytes());
-                }
-            });
-        }
         check(
                 type.isMultiCell() || !isCollection(type),
                 "Invalid operation (" + assignment + ") for frozen collection column " + column.name());
-        var element = type instanceof ListType list
-                ? list.element()
-                : type instanceof MapType map ? map.value() : (CqlType) SimpleType.BLOB;
         check(
                 type instanceof ListType || type instanceof MapType,
                 "Invalid operation (" + assignment + ") for " + (type instanceof SetType ? "set" : "non collection")
                         + " column " + column.name());
+        var element = type instanceof MapType map ? map.value() : ((ListType) type).element();
         var key = key(column, assignment.part());
         var value = terms.of(assignment.value(), new Receiver("value(" + column.name() + ")", element));
         return new Operation(column, type instanceof ListType, builder -> {
             var place = type instanceof ListType
                     ? at(builder, column, key, "set an element on")
                     : given(key, builder, "map key");
-            var given = value.compute(builder.scope());
-            if (given.isNull()) {
+            var newValue = value.compute(builder.scope());
+            if (newValue.isNull()) {
                 builder.deleteElement(column, place);
-            } else if (given.isPresent()) {
-                builder.element(column, place, given.bytes());
+            } else if (newValue.isPresent()) {
+                builder.element(column, place, newValue.bytes());
             }
         });
     }
@@ -178,12 +179,17 @@ final class ColumnOperations {
     }
 
     private Expression key(Column column, Part part) {
-        var type = column.type() instanceof MapType map
-                ? map.key()
-                : column.type() instanceof SetType set ? set.element() : (CqlType) SimpleType.INT;
-        var name = (column.type() instanceof ListType ? "idx(" : column.type() instanceof SetType ? "value(" : "key(")
-                + column.name() + ")";
-        return terms.of(part.key().orElseThrow(), new Receiver(name, type));
+        return terms.of(part.key().orElseThrow(), keyReceiver(column));
+    }
+
+    private static Receiver keyReceiver(Column column) {
+        if (column.type() instanceof MapType map) {
+            return new Receiver("key(" + column.name() + ")", map.key());
+        } else if (column.type() instanceof SetType set) {
+            return new Receiver("value(" + column.name() + ")", set.element());
+        }
+        return new Receiver(
+                (column.type() instanceof ListType ? "idx(" : "key(") + column.name() + ")", SimpleType.INT);
     }
 
     private static Bytes at(RowBuilder builder, Column column, Expression index, String attempt) {
@@ -223,13 +229,14 @@ final class ColumnOperations {
         var key = key(column, deletion.part());
         boolean isList = column.type() instanceof ListType;
         boolean isMap = column.type() instanceof MapType;
+        var keyDescription = isMap ? "map key" : "set element";
         return new Operation(column, isList, builder -> {
             if (isMap || !key.compute(builder.scope()).isUnset()) {
                 builder.deleteElement(
                         column,
                         isList
                                 ? at(builder, column, key, "delete an element from")
-                                : given(key, builder, isMap ? "map key" : "set element"));
+                                : given(key, builder, keyDescription));
             }
         });
     }

@@ -91,9 +91,10 @@ final class ConditionalWriteExecution {
      */
     private PartitionQuery read(Key key) {
         var rows = rowsOf(write -> write.isConditionalOnRow() || write.requiresRead());
-        return rowsWithConditions().isEmpty()
-                ? PartitionQuery.slice(table.id(), key, Slice.ALL, rows.isEmpty() ? 1 : Integer.MAX_VALUE)
-                : PartitionQuery.named(table.id(), key, List.copyOf(rows));
+        if (rowsWithConditions().isEmpty()) {
+            return PartitionQuery.slice(table.id(), key, Slice.ALL, rows.isEmpty() ? 1 : Integer.MAX_VALUE);
+        }
+        return PartitionQuery.named(table.id(), key, List.copyOf(rows));
     }
 
     private NavigableSet<Bytes> rowsWithConditions() {
@@ -187,7 +188,7 @@ final class ConditionalWriteExecution {
                         .modification()
                         .changes(part.request(), timestampOf(part.modification(), timestamp), currentByKey)
                         .stream())
-                .reduce((one, other) -> one.merge(other, table.metadata()))
+                .reduce((merged, other) -> merged.merge(other, table.metadata()))
                 .map(changes -> {
                     warnings = SaiTerms.validate(table, changes, request.login());
                     var mutation = Mutation.of(table.id(), changes);
@@ -241,10 +242,10 @@ final class ConditionalWriteExecution {
             columns.clear();
             rows.add(List.of(applied(decided.applied())));
         }
-        var all = new ArrayList<ResultColumn>();
-        all.add(new ResultColumn(table.id(), APPLIED, SimpleType.BOOLEAN));
-        columns.forEach(column -> all.add(new ResultColumn(table.id(), column.name(), column.type())));
-        return new StatementStep.Done(RowsResponse.of(all, rows, Optional.empty(), warnings));
+        var resultColumns = new ArrayList<ResultColumn>();
+        resultColumns.add(new ResultColumn(table.id(), APPLIED, SimpleType.BOOLEAN));
+        columns.forEach(column -> resultColumns.add(new ResultColumn(table.id(), column.name(), column.type())));
+        return new StatementStep.Done(RowsResponse.of(resultColumns, rows, Optional.empty(), warnings));
     }
 
     /**

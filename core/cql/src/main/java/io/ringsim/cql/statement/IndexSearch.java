@@ -28,7 +28,8 @@ record IndexSearch(TableIndex index, List<Expression> values) {
 
     /** Returns the lookup for one request, whose values have been checked. */
     Candidates candidates(EvaluationScope request) {
-        var given = values.stream().map(value -> value.compute(request).bytes()).toList();
-        return new Candidates.Indexed(index, index.term(given));
+        var operands =
+                values.stream().map(value -> value.compute(request).bytes()).toList();
+        return new Candidates.Indexed(index, index.term(operands));
     }
 }

@@ -53,7 +53,7 @@ final class KeyTokens {
         try {
             return Key.of(table.partitioner(), key);
         } catch (IllegalArgumentException e) {
-            throw CqlError.invalid("Invalid partition key: " + e.getMessage());
+            throw CqlError.invalid("Invalid partition key: " + e.getMessage(), e);
         }
     }
 
@@ -63,11 +63,12 @@ final class KeyTokens {
 
     /** Returns the value of a key column as text, for messages. */
     static String text(Column column, Bytes value) {
-        return value.isEmpty()
-                ? ""
-                : column.type() instanceof SimpleType simple
-                        ? ValueText.print(simple, value)
-                        : JsonValues.print(column.type(), value, new StatementBudget());
+        if (value.isEmpty()) {
+            return "";
+        }
+        return column.type() instanceof SimpleType simple
+                ? ValueText.print(simple, value)
+                : JsonValues.print(column.type(), value, new StatementBudget());
     }
 
     /** Prepares a {@code token(...)} call, which takes one argument per partition key column. */

@@ -114,7 +114,7 @@ record Modification(
                 "The time of a write must not be after 2038-01-19T03:14:06+00:00; use a lower now_in_seconds");
         var time = new WriteTime(
                 timestamp
-                        .map(given -> resolveTimestamp(given, scope, defaultTimestamp))
+                        .map(expression -> resolveTimestamp(expression, scope, defaultTimestamp))
                         .orElse(defaultTimestamp),
                 timeToLive(scope, request.nowSeconds()),
                 request.nowSeconds());
@@ -135,7 +135,7 @@ record Modification(
 
     private int timeToLive(EvaluationScope scope, long nowSeconds) {
         int defaultValue = table.metadata().options().defaultTtl();
-        var value = ttl.map(given -> given.compute(scope)).filter(given -> !given.isUnset());
+        var value = ttl.map(expression -> expression.compute(scope)).filter(computed -> !computed.isUnset());
         if (value.isEmpty()) {
             checkExpiration("default ttl", defaultValue, nowSeconds);
             return defaultValue;

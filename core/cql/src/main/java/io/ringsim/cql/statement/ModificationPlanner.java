@@ -89,12 +89,12 @@ final class ModificationPlanner {
                 for (var name : columns.keySet()) {
                     check(table.find(name).isPresent(), "JSON values map contains unrecognized column: " + name);
                 }
-                var given = columns.get(column.name());
-                return given == null
+                var jsonValue = columns.get(column.name());
+                return jsonValue == null
                         ? defaultValue
-                        : Value.of(given.map(value -> decode(column, value, scope.budget())));
+                        : Value.of(jsonValue.map(value -> decode(column, value, scope.budget())));
             } catch (InvalidValueException e) {
-                throw invalid(String.valueOf(e.getMessage()));
+                throw invalid(String.valueOf(e.getMessage()), e);
             }
         });
     }
@@ -103,7 +103,7 @@ final class ModificationPlanner {
         try {
             return JsonValues.of(column.type(), value, budget);
         } catch (InvalidValueException e) {
-            throw invalid("Error decoding JSON value for " + column.name() + ": " + e.getMessage());
+            throw invalid("Error decoding JSON value for " + column.name() + ": " + e.getMessage(), e);
         }
     }
 
@@ -227,18 +227,19 @@ final class ModificationPlanner {
      * Rejects an UPDATE that sets the same field twice, or that sets a whole column and also assigns to it elsewhere.
      */
     private static void checkNoConflictingAssignments(List<Statement.Assignment> assignments) {
-        for (var one : assignments) {
+        for (var assignment : assignments) {
             long others = assignments.stream()
-                    .filter(other -> other.column().equals(one.column()))
+                    .filter(other -> other.column().equals(assignment.column()))
                     .count();
-            boolean isFieldTwice = one.part().field().isPresent()
+            boolean isFieldTwice = assignment.part().field().isPresent()
                     && assignments.stream()
-                                    .filter(other -> other.column().equals(one.column())
-                                            && other.part().equals(one.part()))
+                                    .filter(other -> other.column().equals(assignment.column())
+                                            && other.part().equals(assignment.part()))
                                     .count()
                             > 1;
-            if (isFieldTwice || (others > 1 && one.part().isAll() && one.change() == Statement.Change.SET)) {
-                throw CqlError.syntax("Multiple incompatible setting of column " + one.column());
+            if (isFieldTwice
+                    || (others > 1 && assignment.part().isAll() && assignment.change() == Statement.Change.SET)) {
+                throw CqlError.syntax("Multiple incompatible setting of column " + assignment.column());
             }
         }
     }
@@ -277,12 +278,10 @@ final class ModificationPlanner {
                 byColumn.put(insert.columns().get(i), insert.values().get(i));
             }
             return PartitionMarkers.of(table, byColumn, variables);
+        } else if (write instanceof Statement.Update update) {
+            return PartitionMarkers.of(table, update.where(), variables);
         }
         return PartitionMarkers.of(
-                table,
-                write instanceof Statement.Update update
-                        ? update.where()
-                        : write instanceof Statement.Delete delete ? delete.where() : List.of(),
-                variables);
+                table, write instanceof Statement.Delete delete ? delete.where() : List.of(), variables);
     }
 }

@@ -23,13 +23,19 @@ final class MultiCellValues {
 
     /** Returns the live element cells, sorted in the collection's element order. */
     static List<Cell> live(CqlType type, List<Cell> cells, long nowSeconds) {
-        Comparator<Bytes> order = type instanceof SetType set
-                ? set.element()
-                : type instanceof MapType map ? map.key() : Comparator.naturalOrder();
         return cells.stream()
                 .filter(cell -> cell.isElement() && cell.isLive(nowSeconds))
-                .sorted(Comparator.comparing(Cell::element, type instanceof ListType ? LIST_ORDER : order))
+                .sorted(Comparator.comparing(Cell::element, elementOrder(type)))
                 .toList();
+    }
+
+    private static Comparator<Bytes> elementOrder(CqlType type) {
+        if (type instanceof ListType) {
+            return LIST_ORDER;
+        } else if (type instanceof SetType set) {
+            return set.element();
+        }
+        return type instanceof MapType map ? map.key() : Comparator.naturalOrder();
     }
 
     private static final Comparator<Bytes> LIST_ORDER = io.ringsim.data.ComparatorType.TIME_UUID;

@@ -83,7 +83,7 @@ final class NearestRows {
 
     /** Returns the result rows, nearest first. Rows with equal scores keep the order in which they were read. */
     List<List<Value>> rows() {
-        return best.stream().map(each -> selection.of(each.row())).toList();
+        return best.stream().map(scored -> selection.of(scored.row())).toList();
     }
 
     List<String> warnings() {

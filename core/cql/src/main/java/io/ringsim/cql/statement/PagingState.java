@@ -19,6 +19,8 @@ import java.util.zip.CRC32C;
  * @param inPartition the number of rows already returned from that partition
  */
 record PagingState(Bytes key, Optional<Bytes> clustering, int remaining, int inPartition) {
+    private static final String INVALID_STATE = "Invalid value for the paging state";
+
     ByteBuffer toBuffer(TableId table) {
         int size = 5 * Integer.BYTES + key.size() + clustering.map(Bytes::size).orElse(0);
         var buffer = ByteBuffer.allocate(size)
@@ -40,8 +42,8 @@ record PagingState(Bytes key, Optional<Bytes> clustering, int remaining, int inP
         return (int) sum.getValue();
     }
 
-    static PagingState of(TableId table, ByteBuffer given) {
-        var buffer = given.duplicate();
+    static PagingState of(TableId table, ByteBuffer serialized) {
+        var buffer = serialized.duplicate();
         try {
             if (buffer.getInt() == checksum(table, buffer.slice())) {
                 int remaining = buffer.getInt();
@@ -54,7 +56,7 @@ record PagingState(Bytes key, Optional<Bytes> clustering, int remaining, int inP
                 }
             }
         } catch (BufferUnderflowException e) {
-            throw invalid();
+            throw CqlError.protocol(INVALID_STATE, e);
         }
         throw invalid();
     }
@@ -67,6 +69,6 @@ record PagingState(Bytes key, Optional<Bytes> clustering, int remaining, int inP
     }
 
     private static CqlError invalid() {
-        return CqlError.protocol("Invalid value for the paging state");
+        return CqlError.protocol(INVALID_STATE);
     }
 }

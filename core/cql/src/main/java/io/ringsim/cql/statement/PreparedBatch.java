@@ -24,10 +24,10 @@ record PreparedBatch(
         List<Integer> partitionKey)
         implements Prepared {
     PreparedBatch {
-        boolean hasCounters =
-                modifications.stream().anyMatch(each -> each.table().isCounter());
-        boolean isConditional =
-                modifications.stream().anyMatch(each -> !each.conditions().isNone());
+        boolean hasCounters = modifications.stream()
+                .anyMatch(modification -> modification.table().isCounter());
+        boolean isConditional = modifications.stream()
+                .anyMatch(modification -> !modification.conditions().isNone());
         check(timestamp.isEmpty() || kind != BatchKind.COUNTER, "Cannot provide custom timestamp for counter BATCH");
         check(timestamp.isEmpty() || !isConditional, "Cannot provide custom timestamp for conditional BATCH");
         check(timestamp.isEmpty() || !hasCounters, "Cannot provide custom timestamp for a BATCH containing counters");
@@ -39,8 +39,9 @@ record PreparedBatch(
 
     /** Rejects combinations of counter and non-counter statements that the batch type does not allow. */
     static void checkKinds(List<Modification> modifications, BatchKind kind) {
-        long counters =
-                modifications.stream().filter(each -> each.table().isCounter()).count();
+        long counters = modifications.stream()
+                .filter(modification -> modification.table().isCounter())
+                .count();
         check(
                 kind != BatchKind.COUNTER || counters == modifications.size(),
                 "Cannot include non-counter statement in a counter batch");
@@ -61,12 +62,12 @@ record PreparedBatch(
             return new StatementStep.Done(CqlResponse.VOID);
         }
         var timed = timestamp
-                .map(given -> given.compute(request.scope()))
+                .map(expression -> expression.compute(request.scope()))
                 .filter(value -> value.isPresent())
                 .map(value -> request.withTimestamp(value.bytes().longAt(0)))
                 .orElse(request);
         var parts = modifications.stream()
-                .map(each -> new WriteExecution.Part(each, timed))
+                .map(modification -> new WriteExecution.Part(modification, timed))
                 .toList();
         return WriteExecution.of(parts, timed, Optional.of(kind));
     }

@@ -40,7 +40,7 @@ record PrimaryKeyRestrictions(
         for (int next = 0; next < clustering.size(); next = width(prefix)) {
             var column = clustering.get(next);
             var choice = Stream.concat(where.of(column).stream(), where.tuples(column).stream())
-                    .filter(each -> !each.isRange())
+                    .filter(restriction -> !restriction.isRange())
                     .findFirst();
             if (choice.isEmpty()) {
                 return new PrimaryKeyRestrictions(table, whole, prefix, where.of(column), where.tuples(column));
@@ -90,12 +90,13 @@ record PrimaryKeyRestrictions(
     }
 
     private static List<List<Bytes>> combinations(List<Restriction> parts, EvaluationScope scope) {
-        var all = List.of(List.<Bytes>of());
+        var prefixes = List.of(List.<Bytes>of());
         for (var part : parts) {
             var values = part.values(scope);
-            scope.budget().charge(COMBINATION_BYTES * all.size() * values.size(), "the combinations of its IN values");
+            scope.budget()
+                    .charge(COMBINATION_BYTES * prefixes.size() * values.size(), "the combinations of its IN values");
             var longer = new ArrayList<List<Bytes>>();
-            for (var begin : all) {
+            for (var begin : prefixes) {
                 for (var value : values) {
                     var next = new ArrayList<>(begin);
                     next.addAll(part.isMultiColumn() ? TupleSlices.parts(part, value) : List.of(value));
@@ -103,9 +104,9 @@ record PrimaryKeyRestrictions(
                     longer.add(next);
                 }
             }
-            all = longer;
+            prefixes = longer;
         }
-        return all;
+        return prefixes;
     }
 
     /** Returns the selected clusterings in clustering order. All clustering columns must be restricted by EQ or IN. */
@@ -120,12 +121,12 @@ record PrimaryKeyRestrictions(
 
     /** Returns the selected clustering prefixes in clustering order. */
     private List<List<Bytes>> clusteringPrefixes(EvaluationScope scope) {
-        var all = new ArrayList<>(combinations(prefix, scope));
-        all.removeIf(
+        var prefixes = new ArrayList<>(combinations(prefix, scope));
+        prefixes.removeIf(
                 parts -> KeyTokens.length(parts) > KeyTokens.MAX_LENGTH); // an oversized prefix cannot match any row
-        return all.size() < 2
-                ? all
-                : all.stream()
+        return prefixes.size() < 2
+                ? prefixes
+                : prefixes.stream()
                         .sorted(Comparator.comparing(table.clusteringCodec()::of, table.order()))
                         .toList();
     }
@@ -155,7 +156,7 @@ record PrimaryKeyRestrictions(
 
     private static Optional<CompositeType.Bound> bound(
             Restriction of, Optional<Restriction.Bound> bound, EvaluationScope scope) {
-        return bound.map(given -> new CompositeType.Bound(of.value(given, scope), given.isInclusive()));
+        return bound.map(limit -> new CompositeType.Bound(of.value(limit, scope), limit.isInclusive()));
     }
 
     private static Slice charged(Slice slice, EvaluationScope scope) {

@@ -87,8 +87,8 @@ final class QueryPager {
         this.perPartition = plan.isDistinct() ? 1 : limit(plan.perPartitionLimit());
         this.nearest = plan.vectorSearch().map(search -> new NearestRows(plan, request, limit, perPartition));
         this.level = nearest.map(NearestRows::level).orElse(request.level());
-        var last =
-                request.pagingState().map(given -> PagingState.of(plan.table().id(), given));
+        var last = request.pagingState()
+                .map(serialized -> PagingState.of(plan.table().id(), serialized));
         this.remaining =
                 plan.sorting().isEmpty() ? last.map(PagingState::remaining).orElse(limit) : Integer.MAX_VALUE;
         this.cursor = last.map(state -> new Cursor(state.key(), state.clustering()));
@@ -97,7 +97,7 @@ final class QueryPager {
     }
 
     private int limit(Optional<Expression> limit) {
-        var value = limit.map(given -> given.compute(scope)).filter(given -> !given.isUnset());
+        var value = limit.map(expression -> expression.compute(scope)).filter(computed -> !computed.isUnset());
         if (value.isEmpty()) {
             return Integer.MAX_VALUE;
         }
@@ -135,20 +135,20 @@ final class QueryPager {
      * Returns the selected partitions of a virtual table in result order, starting at the key at which the previous page
      * ended. That partition may no longer exist.
      */
-    private List<Partition> remainingPartitions(List<Partition> all) {
+    private List<Partition> remainingPartitions(List<Partition> allPartitions) {
         var from = cursor.map(Cursor::key);
         if (plan.restrictions().hasKeys()) {
             return plan.restrictions().keys(scope).stream()
                     .dropWhile(key -> from.isPresent() && !from.get().equals(key))
-                    .flatMap(key -> all.stream()
+                    .flatMap(key -> allPartitions.stream()
                             .filter(partition -> partition.key().bytes().equals(key)))
                     .toList();
         }
         return from.map(key -> KeyTokens.decorate(plan.table(), key))
-                .map(key -> all.stream()
+                .map(key -> allPartitions.stream()
                         .dropWhile(partition -> partition.key().compareTo(key) < 0)
                         .toList())
-                .orElse(all);
+                .orElse(allPartitions);
     }
 
     /** Restricts a scan to the partitions that a secondary index finds, if one applies. The filters still apply. */
@@ -303,9 +303,10 @@ final class QueryPager {
                 return done(true);
             }
         }
-        return page.next().isEmpty() || isFinished()
-                ? done(true)
-                : read(page.next().get().withLimit(indexedChunk > 0 ? nextIndexedChunk() : chunk()));
+        if (page.next().isEmpty() || isFinished()) {
+            return done(true);
+        }
+        return read(page.next().get().withLimit(indexedChunk > 0 ? nextIndexedChunk() : chunk()));
     }
 
     /**
@@ -403,19 +404,24 @@ final class QueryPager {
         if (matches && nearest.isPresent()) {
             nearest.get().offer(read);
         } else if (matches) {
-            boolean isTaken = plan.isDistinct() ? inPartition == 0 : !begins || inPartition < perPartition;
-            if (isTaken) {
-                groups.add(read);
-                checkResultSize();
-                lastTaken = Optional.of(row.clustering());
-                inPartition += begins || plan.isDistinct() ? 1 : 0;
-                remaining -= begins ? 1 : 0;
-            }
+            take(read, row, begins);
         }
         cursor = Optional.of(new Cursor(
                 partition.key().bytes(),
                 row.clustering().isEmpty() ? Optional.empty() : Optional.of(row.clustering())));
         return true;
+    }
+
+    /** Adds a matching row to the result, unless DISTINCT or the per-partition limit excludes the row. */
+    private void take(RowScope read, Row row, boolean begins) {
+        boolean isTaken = plan.isDistinct() ? inPartition == 0 : !begins || inPartition < perPartition;
+        if (isTaken) {
+            groups.add(read);
+            checkResultSize();
+            lastTaken = Optional.of(row.clustering());
+            inPartition += begins || plan.isDistinct() ? 1 : 0;
+            remaining -= begins ? 1 : 0;
+        }
     }
 
     private void checkResultSize() {
@@ -450,11 +456,11 @@ final class QueryPager {
      */
     private List<List<Value>> sorted(List<List<Value>> rows) {
         int columns = plan.columns().size();
-        Comparator<List<Value>> order = (one, other) -> {
+        Comparator<List<Value>> order = (row, other) -> {
             int result = 0;
             for (int i = 0; i < plan.sorting().size() && result == 0; i++) {
                 var column = plan.sorting().get(i);
-                var before = one.get(columns + i).bytes();
+                var before = row.get(columns + i).bytes();
                 var after = other.get(columns + i).bytes();
                 result = column.isDescending()
                         ? column.order().compare(after, before)

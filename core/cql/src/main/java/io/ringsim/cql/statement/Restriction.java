@@ -105,9 +105,8 @@ record Restriction(Column column, Optional<AllowedValues> allowed, Optional<Boun
         if (value.isPresent()) {
             return value.bytes();
         }
-        var errorPrefix = column.isPrimaryKey()
-                ? (value.isUnset() ? "Invalid unset value" : "Invalid null value in condition")
-                : "Unsupported " + value + " value";
+        var invalidKey = value.isUnset() ? "Invalid unset value" : "Invalid null value in condition";
+        var errorPrefix = column.isPrimaryKey() ? invalidKey : "Unsupported " + value + " value";
         throw CqlError.invalid(errorPrefix + " for "
                 + (column.position() < 0 && column.isPrimaryKey() ? "tuple " : "column ") + column.name());
     }

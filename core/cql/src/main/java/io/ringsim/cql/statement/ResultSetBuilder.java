@@ -60,7 +60,7 @@ final class ResultSetBuilder {
 
     private List<Aggregate.Accumulator> running() {
         return selection.aggregates().stream()
-                .map(each -> each.new Accumulator())
+                .map(aggregate -> aggregate.new Accumulator())
                 .toList();
     }
 

@@ -62,9 +62,9 @@ record SelectClause(List<ResultColumn> columns, List<Expression> expressions, Li
      * to the client.
      */
     SelectClause withHiddenColumns(List<Column> hidden) {
-        var all = new ArrayList<>(expressions);
-        hidden.forEach(column -> all.add(Expression.of(column.type(), scope -> scope.column(column))));
-        return new SelectClause(columns, all, aggregates);
+        var allExpressions = new ArrayList<>(expressions);
+        hidden.forEach(column -> allExpressions.add(Expression.of(column.type(), scope -> scope.column(column))));
+        return new SelectClause(columns, allExpressions, aggregates);
     }
 
     /**

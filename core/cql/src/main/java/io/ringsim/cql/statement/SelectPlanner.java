@@ -161,16 +161,16 @@ final class SelectPlanner {
                         || restrictions.hasKeys()
                         || table.partitioner().preservesOrder())
                 .ifPresent(token -> {
-                    var own = KeyTokens.of(
+                    var rowToken = KeyTokens.of(
                             table,
                             new TermCompiler(values.types(), variables, new SelectionContext(table)),
                             table.partitionKey().stream()
                                     .map(column -> (Term) new Term.ColumnRef(column.name()))
                                     .toList());
                     filters.add(row -> restrictions.hasKeys()
-                            ? token.accepts(own.compute(row), row)
+                            ? token.accepts(rowToken.compute(row), row)
                             : TokenBounds.of(table.partitioner(), Optional.of(token), row)
-                                    .contains(own.compute(row).bytes()));
+                                    .contains(rowToken.compute(row).bytes()));
                 });
         return filters;
     }

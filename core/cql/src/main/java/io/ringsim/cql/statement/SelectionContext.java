@@ -118,19 +118,19 @@ final class SelectionContext implements TermCompiler.Context {
         var type = function.equals("ttl") ? SimpleType.INT : SimpleType.BIGINT;
         if (column.type().isMultiCell() && !function.equals("maxwritetime")) {
             return Expression.of(new ListType(type, false), scope -> {
-                var all = scope.cellTimes(column);
-                return all.isEmpty()
+                var cellTimes = scope.cellTimes(column);
+                return cellTimes.isEmpty()
                         ? Value.NULL
-                        : Value.of(Elements.toList(all.stream()
-                                .map(each -> time(function, each).toOptional())
+                        : Value.of(Elements.toList(cellTimes.stream()
+                                .map(cellTime -> time(function, cellTime).toOptional())
                                 .toList()));
             });
         }
         return Expression.of(
                 type,
                 scope -> scope.cellTimes(column).stream()
-                        .reduce((one, other) -> one.timestamp() > other.timestamp() ? one : other)
-                        .map(each -> time(function, each))
+                        .reduce((latest, other) -> latest.timestamp() > other.timestamp() ? latest : other)
+                        .map(cellTime -> time(function, cellTime))
                         .orElse(Value.NULL));
     }
 
@@ -152,7 +152,7 @@ final class SelectionContext implements TermCompiler.Context {
      */
     private static Expression writtenField(String function, Column column, int index) {
         return Expression.of(function.equals("ttl") ? SimpleType.INT : SimpleType.BIGINT, scope -> {
-            var all = scope.cellTimes(column);
+            var cellTimes = scope.cellTimes(column);
             var fields = Elements.ofTuple(scope.column(column).bytes());
             if (index >= fields.size() || fields.get(index).isEmpty()) {
                 return Value.NULL;
@@ -160,21 +160,22 @@ final class SelectionContext implements TermCompiler.Context {
             long before = fields.subList(0, index).stream()
                     .filter(Optional::isPresent)
                     .count();
-            return time(function, all.get(column.type().isMultiCell() ? (int) before : 0));
+            return time(function, cellTimes.get(column.type().isMultiCell() ? (int) before : 0));
         });
     }
 
     private Expression writtenElement(String function, Column column, Term.Element element, TermCompiler terms) {
         var key = terms.of(element.key(), key(element.of(), column.type()));
-        int each = column.type().parts().size();
+        int partsPerElement = column.type().parts().size();
         return Expression.of(function.equals("ttl") ? SimpleType.INT : SimpleType.BIGINT, scope -> {
-            var parts = Elements.ofCollection(scope.column(column).bytes(), each);
-            var all = scope.cellTimes(column);
-            int index =
-                    Elements.indexOf(parts, each, key.type(), key.compute(scope).bytes());
-            return index < 0 || all.isEmpty()
-                    ? Value.NULL
-                    : time(function, all.get(column.type().isMultiCell() ? index / each : 0));
+            var parts = Elements.ofCollection(scope.column(column).bytes(), partsPerElement);
+            var cellTimes = scope.cellTimes(column);
+            int index = Elements.indexOf(
+                    parts, partsPerElement, key.type(), key.compute(scope).bytes());
+            if (index < 0 || cellTimes.isEmpty()) {
+                return Value.NULL;
+            }
+            return time(function, cellTimes.get(column.type().isMultiCell() ? index / partsPerElement : 0));
         });
     }
 
@@ -227,7 +228,10 @@ final class SelectionContext implements TermCompiler.Context {
             var wanted = key.compute(scope).bytes();
             var parts = Elements.ofCollection(of.compute(scope).bytes(), isMap ? 2 : 1);
             int index = Elements.indexOf(parts, isMap ? 2 : 1, key.type(), wanted);
-            return index < 0 ? Value.NULL : Value.of(parts.get(isMap ? index + 1 : index));
+            if (index < 0) {
+                return Value.NULL;
+            }
+            return Value.of(parts.get(isMap ? index + 1 : index));
         });
     }
 
@@ -260,26 +264,26 @@ final class SelectionContext implements TermCompiler.Context {
         var error = "Invalid null value for slice selection on " + slice.of();
         var from = slice.from().map(term -> terms.of(term, receiver).rejectNull(error));
         var to = slice.to().map(term -> terms.of(term, receiver).rejectNull(error));
-        int each = of.type() instanceof MapType ? 2 : 1;
+        int partsPerElement = of.type() instanceof MapType ? 2 : 1;
         return Expression.of(of.type().frozen(), scope -> {
             var value = of.compute(scope);
             if (!value.isPresent()) {
                 return Value.NULL;
             }
-            var parts = Elements.ofCollection(value.bytes(), each);
+            var parts = Elements.ofCollection(value.bytes(), partsPerElement);
             var lowest = from.flatMap(end -> end.compute(scope).toOptional());
             var highest = to.flatMap(end -> end.compute(scope).toOptional());
             var selected = new ArrayList<Bytes>();
-            for (int i = 0; i < parts.size(); i += each) {
+            for (int i = 0; i < parts.size(); i += partsPerElement) {
                 var key = parts.get(i);
                 if (lowest.filter(end -> type.compare(key, end) < 0).isEmpty()
                         && highest.filter(end -> type.compare(key, end) > 0).isEmpty()) {
-                    selected.addAll(parts.subList(i, i + each));
+                    selected.addAll(parts.subList(i, i + partsPerElement));
                 }
             }
             return selected.isEmpty() && of.type().isMultiCell()
                     ? Value.NULL
-                    : Value.of(Elements.toCollection(selected, each));
+                    : Value.of(Elements.toCollection(selected, partsPerElement));
         });
     }
 }

@@ -102,7 +102,8 @@ public final class StatementPlanner {
             partitionKey = planner.partitionKey(write, variables);
         }
         var named = Stream.concat(
-                tables.stream(), modifications.stream().map(each -> each.table().id()));
+                tables.stream(),
+                modifications.stream().map(modification -> modification.table().id()));
         boolean isSingleTable = named.distinct().count() == 1;
         return new PreparedBatch(
                 batch.kind(),

@@ -67,7 +67,7 @@ enum TokenType {
 
     static TokenType of(Partitioner partitioner) {
         return Arrays.stream(values())
-                .filter(each -> each.partitioner.equals(partitioner.name()))
+                .filter(type -> type.partitioner.equals(partitioner.name()))
                 .findFirst()
                 .orElseThrow();
     }

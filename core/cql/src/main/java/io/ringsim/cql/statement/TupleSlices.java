@@ -34,11 +34,11 @@ final class TupleSlices {
      * @param ranges the multi-column ranges, and any single-column range on their first column
      */
     static List<Slice> of(CqlTable table, List<Bytes> prefix, List<Restriction> ranges, EvaluationScope scope) {
-        var all = new TupleSlices(table, prefix.size());
-        all.add(prefix, end(ranges, true, scope), end(ranges, false, scope));
+        var collector = new TupleSlices(table, prefix.size());
+        collector.add(prefix, end(ranges, true, scope), end(ranges, false, scope));
         var order = table.order();
-        all.slices.sort((one, other) -> one.from().compareTo(other.from(), order));
-        return all.slices;
+        collector.slices.sort((slice, other) -> slice.from().compareTo(other.from(), order));
+        return collector.slices;
     }
 
     private static Optional<TupleBound> end(List<Restriction> ranges, boolean isLower, EvaluationScope scope) {

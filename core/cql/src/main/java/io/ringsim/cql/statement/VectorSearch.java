@@ -20,8 +20,9 @@ import java.util.Optional;
 record VectorSearch(SaiTerms terms, Expression target) {
     /** Validates an ORDER BY clause ({@code StatementRestrictions#addOrderingRestrictions}); empty if it has no ANN OF. */
     static Optional<VectorSearch> of(CqlTable table, List<Statement.Ordering> orderBy, TermCompiler values) {
-        var searches =
-                orderBy.stream().filter(each -> each.nearestTo().isPresent()).toList();
+        var searches = orderBy.stream()
+                .filter(clause -> clause.nearestTo().isPresent())
+                .toList();
         if (searches.isEmpty()) {
             return Optional.empty();
         }
@@ -35,7 +36,8 @@ record VectorSearch(SaiTerms terms, Expression target) {
                 column.type() instanceof VectorType vector && vector.element() == SimpleType.FLOAT,
                 "ANN ordering is only supported on float vector indexes");
         var index = table.indexes().stream()
-                .filter(each -> each.isStorageAttached() && each.column().equals(column.name()))
+                .filter(candidate ->
+                        candidate.isStorageAttached() && candidate.column().equals(column.name()))
                 .findFirst()
                 .orElseThrow(() -> CqlError.invalid("ANN ordering by vector requires the column to be indexed"));
         return Optional.of(new VectorSearch(new SaiTerms(column, index), target));

@@ -186,21 +186,24 @@ final class WhereClause {
                             column.name().startsWith("(") ? "in" + column.name() : "in(" + column.name() + ")",
                             new ListType(column.type().frozen(), false)));
             return Restriction.in(column, scope -> {
-                var given = list.compute(scope);
-                if (!given.isPresent()) {
-                    throw invalid("Invalid " + given + " value for "
+                var inList = list.compute(scope);
+                if (!inList.isPresent()) {
+                    throw invalid("Invalid " + inList + " value for "
                             + (column.name().startsWith("(") ? "in" : "column ") + column.name());
                 }
-                return Elements.ofCollection(given.bytes(), 1).stream()
+                return Elements.ofCollection(inList.bytes(), 1).stream()
                         .map(Value::of)
                         .toList();
             });
         }
-        var each = values.terms().stream()
+        var expressions = values.terms().stream()
                 .map(term -> terms.of(term, Receiver.of(column)))
                 .toList();
         return Restriction.in(
-                column, scope -> each.stream().map(one -> one.compute(scope)).toList());
+                column,
+                scope -> expressions.stream()
+                        .map(expression -> expression.compute(scope))
+                        .toList());
     }
 
     private void contains(Column column, Relation.ColumnComparison relation) {
@@ -235,7 +238,8 @@ final class WhereClause {
         });
         filters.add(scope -> map.get(
                         scope.column(column).bytes(), key.compute(scope).bytes())
-                .filter(found -> map.value().compare(found, value.compute(scope).bytes()) == 0)
+                .filter(entryValue ->
+                        map.value().compare(entryValue, value.compute(scope).bytes()) == 0)
                 .isPresent());
     }
 
@@ -337,10 +341,11 @@ final class WhereClause {
     }
 
     private static void checkWidth(List<Column> columns, Term term) {
-        int given = term instanceof Term.TupleLiteral tuple ? tuple.fields().size() : columns.size();
+        int fieldCount =
+                term instanceof Term.TupleLiteral tuple ? tuple.fields().size() : columns.size();
         check(
-                given == columns.size(),
-                "Expected " + columns.size() + " elements in value tuple, but got " + given + ": " + term);
+                fieldCount == columns.size(),
+                "Expected " + columns.size() + " elements in value tuple, but got " + fieldCount + ": " + term);
     }
 
     private Expression field(Term.TupleLiteral tuple, int index, List<Column> columns) {
@@ -350,13 +355,13 @@ final class WhereClause {
 
     /** Returns the multi-column restrictions that start at the given column. */
     List<Restriction> tuples(Column begin) {
-        var found = new ArrayList<Restriction>();
+        var matching = new ArrayList<Restriction>();
         for (int i = 0; i < tuples.size(); i++) {
             if (tupleStartColumns.get(i).equals(begin)) {
-                found.add(tuples.get(i));
+                matching.add(tuples.get(i));
             }
         }
-        return found;
+        return matching;
     }
 
     private static Column whole(List<Column> columns) {
@@ -412,12 +417,15 @@ final class WhereClause {
         rules.add(new RelationShape(columns, RelationShape.Test.IN, true));
         var whole = whole(columns);
         var values = relation.values();
-        var each = values.terms().stream().map(term -> tuple(columns, term)).toList();
+        var tupleExpressions =
+                values.terms().stream().map(term -> tuple(columns, term)).toList();
         var restriction = values.marker().isPresent()
                 ? in(whole, values)
                 : Restriction.in(
                         whole,
-                        scope -> each.stream().map(one -> one.compute(scope)).toList());
+                        scope -> tupleExpressions.stream()
+                                .map(expression -> expression.compute(scope))
+                                .toList());
         tupleStartColumns.add(columns.get(0));
         tuples.add(restriction);
         filters.add(scope -> restriction.accepts(Value.of(valuesOf(columns, scope)), scope));

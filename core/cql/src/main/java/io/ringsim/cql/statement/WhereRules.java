@@ -59,7 +59,7 @@ final class WhereRules {
         var earlier = of(Kind.CLUSTERING);
         int position = next.first().position();
         var later = earlier.stream()
-                .filter(each -> each.first().position() > position)
+                .filter(relation -> relation.first().position() > position)
                 .findFirst();
         if (later.isPresent() && next.isRange()) {
             throw afterRange("PRIMARY KEY", later.get(), next);
@@ -78,15 +78,15 @@ final class WhereRules {
     /** Returns the relations on columns of the given kinds, in the table's column order. */
     List<RelationShape> of(Kind... kinds) {
         return relations.stream()
-                .filter(each -> List.of(kinds).contains(each.first().kind()))
-                .sorted(Comparator.comparingInt(each -> table.columns().indexOf(each.first())))
+                .filter(relation -> List.of(kinds).contains(relation.first().kind()))
+                .sorted(Comparator.comparingInt(relation -> table.columns().indexOf(relation.first())))
                 .toList();
     }
 
     /** Returns the restricted columns of the given kinds, in the table's column order. */
     List<Column> columns(Kind... kinds) {
         return of(kinds).stream()
-                .flatMap(each -> each.columns().stream())
+                .flatMap(relation -> relation.columns().stream())
                 .distinct()
                 .toList();
     }
@@ -119,14 +119,16 @@ final class WhereRules {
             check(of(Kind.STATIC, Kind.REGULAR).isEmpty(), NEEDS_FILTERING);
         }
         check(
-                !usesIndex() || of(Kind.PARTITION_KEY).stream().noneMatch(each -> each.test() == RelationShape.Test.IN),
+                !usesIndex()
+                        || of(Kind.PARTITION_KEY).stream()
+                                .noneMatch(relation -> relation.test() == RelationShape.Test.IN),
                 "Select on indexed columns and with IN clause for the PRIMARY KEY are not supported");
     }
 
     /** An indexed vector can only be searched by ANN OF, and such a search cannot filter without an index. */
     private void checkVectors() {
         var regular = columns(Kind.STATIC, Kind.REGULAR);
-        if (relations.stream().noneMatch(each -> each.test() == RelationShape.Test.NEAREST)) {
+        if (relations.stream().noneMatch(relation -> relation.test() == RelationShape.Test.NEAREST)) {
             check(
                     regular.stream().noneMatch(column -> column.type() instanceof VectorType && hasIndex(column)),
                     "Vector indexes only support ANN queries");
@@ -160,11 +162,12 @@ final class WhereRules {
         if (!allowsFiltering && (isScan() || usesIndex())) {
             check(filtered.isEmpty() ? of(Kind.CLUSTERING).isEmpty() : areServedByIndexes(filtered), NEEDS_FILTERING);
         }
-        for (var each : filtered) {
-            if (each.isTuple() && (isIndexed(each) || outsideOfSlices().contains(each))) {
-                check(!each.isRange(), "Multi-column slice restrictions cannot be used for filtering.");
+        for (var relation : filtered) {
+            if (relation.isTuple() && (isIndexed(relation) || outsideOfSlices().contains(relation))) {
+                check(!relation.isRange(), "Multi-column slice restrictions cannot be used for filtering.");
                 check(
-                        each.test() != RelationShape.Test.IN || each.columns().size() == 1,
+                        relation.test() != RelationShape.Test.IN
+                                || relation.columns().size() == 1,
                         "Multicolumn IN filters are not supported");
             }
         }
@@ -174,11 +177,13 @@ final class WhereRules {
      * Returns true if indexes can serve all the relations. A legacy secondary index serves only one relation per query,
      * whereas storage-attached indexes can be combined.
      */
-    private boolean areServedByIndexes(List<RelationShape> all) {
-        return all.stream()
-                .allMatch(each -> indexes.stream()
-                        .anyMatch(index -> each.isServedBy(index)
-                                && ((all.size() == 1 && each.columns().size() == 1) || index.isStorageAttached())));
+    private boolean areServedByIndexes(List<RelationShape> columnRelations) {
+        return columnRelations.stream()
+                .allMatch(relation -> indexes.stream()
+                        .anyMatch(index -> relation.isServedBy(index)
+                                && ((columnRelations.size() == 1
+                                                && relation.columns().size() == 1)
+                                        || index.isStorageAttached())));
     }
 
     /** Returns true if the query scans a token range instead of reading specific partitions. */
@@ -224,11 +229,11 @@ final class WhereRules {
     private List<RelationShape> outsideOfSlices() {
         var outside = new ArrayList<RelationShape>();
         int next = 0;
-        for (var each : of(Kind.CLUSTERING)) {
-            if (each.isOnElements() || each.first().position() != next) {
-                outside.add(each);
-            } else if (each.isEqOrIn()) {
-                next += each.columns().size();
+        for (var relation : of(Kind.CLUSTERING)) {
+            if (relation.isOnElements() || relation.first().position() != next) {
+                outside.add(relation);
+            } else if (relation.isEqOrIn()) {
+                next += relation.columns().size();
             }
         }
         return outside;

@@ -89,20 +89,23 @@ record WriteConditions(Optional<Boolean> existence, List<Column> columns, List<F
                     scope -> Value.of(map.get(
                             scope.column(column).bytes(), key.compute(scope).bytes())));
         } else if (part.key().isPresent() && column.type() instanceof ListType list) {
-            var index = requireKey(
-                    terms.of(part.key().get(), new Receiver("idx(" + column.name() + ")", SimpleType.INT))
-                            .emptyAsNull(),
-                    "list");
-            return Expression.of(list.element(), scope -> {
-                var elements = Elements.ofCollection(scope.column(column).bytes(), 1);
-
-                int at = ValueText.intOf(index.compute(scope).bytes());
-                check(at >= 0, "Invalid negative list index " + at);
-                return at < elements.size() ? Value.of(elements.get(at)) : Value.NULL;
-            });
+            return listElement(column, list, part.key().get(), terms);
         }
         throw invalid("Invalid element access syntax for "
                 + (column.type() instanceof SetType ? "set" : "non-collection") + " column " + column.name());
+    }
+
+    private static Expression listElement(Column column, ListType list, Term indexTerm, TermCompiler terms) {
+        var index = requireKey(
+                terms.of(indexTerm, new Receiver("idx(" + column.name() + ")", SimpleType.INT))
+                        .emptyAsNull(),
+                "list");
+        return Expression.of(list.element(), scope -> {
+            var elements = Elements.ofCollection(scope.column(column).bytes(), 1);
+            int at = ValueText.intOf(index.compute(scope).bytes());
+            check(at >= 0, "Invalid negative list index " + at);
+            return at < elements.size() ? Value.of(elements.get(at)) : Value.NULL;
+        });
     }
 
     private static Expression requireKey(Expression key, String collection) {
@@ -196,23 +199,23 @@ record WriteConditions(Optional<Boolean> existence, List<Column> columns, List<F
                     .rejectUnset("Invalid 'unset' value in condition")
                     .rejectNull("Invalid null list in IN condition");
             return scope -> Elements.ofCollection(list.compute(scope).bytes(), 1).stream()
-                    .anyMatch(each -> isSatisfied(
+                    .anyMatch(element -> isSatisfied(
                             Comparison.EQUAL,
                             subject.type(),
                             subject.compute(scope),
-                            asStored(column, relation.part(), Value.of(each))));
+                            asStored(column, relation.part(), Value.of(element))));
         }
         var values = relation.values().terms().stream()
                 .map(term -> terms.of(term, receiver))
                 .toList();
         return scope -> values.stream()
-                .map(each -> each.compute(scope))
-                .filter(each -> !each.isUnset())
-                .anyMatch(each -> isSatisfied(
+                .map(expression -> expression.compute(scope))
+                .filter(candidate -> !candidate.isUnset())
+                .anyMatch(candidate -> isSatisfied(
                         Comparison.EQUAL,
                         subject.type(),
                         subject.compute(scope),
-                        asStored(column, relation.part(), each)));
+                        asStored(column, relation.part(), candidate)));
     }
 
     boolean areSatisfied(EvaluationScope row, boolean exists) {

@@ -91,7 +91,7 @@ final class WriteExecution {
                             .merge(
                                     query.key(),
                                     found.partition(),
-                                    (one, other) -> one.merge(
+                                    (merged, other) -> merged.merge(
                                             other, table(query.table()).metadata()));
                     return readNext();
                 });
@@ -104,42 +104,42 @@ final class WriteExecution {
         var updates = new LinkedHashMap<MutationKey, Map<TableId, Partition>>();
         for (var part : parts) {
             var table = part.modification().table();
-            var known = current.getOrDefault(table.id(), new TreeMap<>());
-            for (var change : part.modification().changes(part.request(), timestamp, known)) {
+            var currentPartitions = current.getOrDefault(table.id(), new TreeMap<>());
+            for (var change : part.modification().changes(part.request(), timestamp, currentPartitions)) {
                 response = response.withWarnings(SaiTerms.validate(table, change, request.login()));
                 updates.computeIfAbsent(
                                 new MutationKey(table.id().keyspace(), change.key()), any -> new LinkedHashMap<>())
-                        .merge(table.id(), change, (one, other) -> one.merge(other, table.metadata()));
+                        .merge(table.id(), change, (merged, other) -> merged.merge(other, table.metadata()));
             }
         }
-        var all = new ArrayList<Mutation>();
+        var mutations = new ArrayList<Mutation>();
         updates.forEach((mutationKey, tables) -> {
             var changes = new ArrayList<Mutation.Update>();
             tables.forEach((table, partition) -> changes.add(new Mutation.Update(table, partition)));
-            all.add(new Mutation(mutationKey.key(), changes));
+            mutations.add(new Mutation(mutationKey.key(), changes));
         });
-        return all;
+        return mutations;
     }
 
     private StatementStep write() {
-        var all = mutations();
-        all.forEach(mutation -> WriteLimits.checkSize(mutation, this::table));
-        batch.ifPresent(kind -> response = response.withWarnings(WriteLimits.checkBatch(all, kind, this::table)));
-        request.budget().charge(MUTATION_BYTES * all.size(), "the partitions that it writes");
+        var mutations = mutations();
+        mutations.forEach(mutation -> WriteLimits.checkSize(mutation, this::table));
+        batch.ifPresent(kind -> response = response.withWarnings(WriteLimits.checkBatch(mutations, kind, this::table)));
+        request.budget().charge(MUTATION_BYTES * mutations.size(), "the partitions that it writes");
         if (parts.stream().anyMatch(part -> part.modification().table().isCounter())) {
             return countNext();
         }
 
-        if (all.isEmpty()) {
+        if (mutations.isEmpty()) {
             return new StatementStep.Done(response);
         }
         var level = ConsistencyCodes.of(request.level());
         return new StatementStep.Ask<>(
                 WriteOutcome.class,
-                replyTo -> all.size() == 1
-                        ? new ClientCommand.Write(all.get(0), level, replyTo)
+                replyTo -> mutations.size() == 1
+                        ? new ClientCommand.Write(mutations.get(0), level, replyTo)
                         : new ClientCommand.WriteBatch(
-                                all, batch.equals(Optional.of(BatchKind.LOGGED)), level, replyTo),
+                                mutations, batch.equals(Optional.of(BatchKind.LOGGED)), level, replyTo),
                 outcome -> {
                     checkWritten(outcome);
                     return new StatementStep.Done(response);

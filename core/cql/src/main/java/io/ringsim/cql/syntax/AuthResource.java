@@ -66,15 +66,15 @@ public record AuthResource(Kind kind, String keyspace, String name) {
 
     /** Returns a new, mutable set of the permissions that can be granted on this resource. */
     public Set<Permission> applicablePermissions() {
-        var all = EnumSet.of(Permission.ALTER, Permission.DROP, Permission.AUTHORIZE);
-        all.addAll(
+        var permissions = EnumSet.of(Permission.ALTER, Permission.DROP, Permission.AUTHORIZE);
+        permissions.addAll(
                 isData()
                         ? List.of(Permission.SELECT, Permission.MODIFY, Permission.UNMASK, Permission.SELECT_MASKED)
                         : List.of(Permission.DESCRIBE));
         if (kind != Kind.TABLE && kind != Kind.ROLE) {
-            all.add(Permission.CREATE);
+            permissions.add(Permission.CREATE);
         }
-        return all;
+        return permissions;
     }
 
     /** Returns the resource as Cassandra prints it in errors and in LIST PERMISSIONS. */

@@ -12,6 +12,8 @@ import org.antlr.v4.runtime.tree.ParseTree;
 
 /** Parses the text of a CQL statement into a syntax tree. */
 public final class CqlStatementParser {
+    private static final String TOO_DEEP = "The statement is nested too deeply";
+
     /**
      * The maximum depth of the parse tree. Statements are planned and evaluated recursively, so this limit prevents
      * stack overflows.
@@ -47,7 +49,7 @@ public final class CqlStatementParser {
         try {
             root = parseRoot(parser, text);
         } catch (StackOverflowError e) {
-            throw tooDeep();
+            throw new SyntaxError(TOO_DEEP, e);
         }
         checkDepth(root, 0);
         return new StatementReader().read(root.statement());
@@ -55,15 +57,11 @@ public final class CqlStatementParser {
 
     private static void checkDepth(ParseTree tree, int depth) {
         if (depth > MAX_DEPTH) {
-            throw tooDeep();
+            throw new SyntaxError(TOO_DEEP);
         }
         for (int i = 0; i < tree.getChildCount(); i++) {
             checkDepth(tree.getChild(i), depth + 1);
         }
-    }
-
-    private static SyntaxError tooDeep() {
-        return new SyntaxError("The statement is nested too deeply");
     }
 
     /** Parses a type name in the format that {@code io.ringsim.cql.type.CqlType} prints. */

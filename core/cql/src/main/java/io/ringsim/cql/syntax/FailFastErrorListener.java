@@ -36,8 +36,8 @@ final class FailFastErrorListener extends BaseErrorListener {
                     "line " + line + ":" + column + " " + describeError(recognizer, cause, CqlSecrets.MASK)
                             + " (the text is hidden because it may contain a password)");
         }
-        var found = isEnd ? "<EOF>" : token.getText();
-        throw new SyntaxError("line " + line + ":" + column + " " + describeError(recognizer, cause, found)
+        var offendingText = isEnd ? "<EOF>" : token.getText();
+        throw new SyntaxError("line " + line + ":" + column + " " + describeError(recognizer, cause, offendingText)
                 + (isEnd ? "" : " (" + snippet(token) + ")"));
     }
 
@@ -47,12 +47,12 @@ final class FailFastErrorListener extends BaseErrorListener {
     }
 
     private static String describeError(
-            Recognizer<?, ?> recognizer, @Nullable RecognitionException cause, String found) {
+            Recognizer<?, ?> recognizer, @Nullable RecognitionException cause, String offendingText) {
         boolean mayName = recognizer instanceof Parser && (cause == null || cause instanceof InputMismatchException);
         var expected = mayName ? ((Parser) recognizer).getExpectedTokens() : new IntervalSet();
         return expected.size() == 1
-                ? "mismatched input '" + found + "' expecting " + expected.toString(recognizer.getVocabulary())
-                : "no viable alternative at input '" + found + "'";
+                ? "mismatched input '" + offendingText + "' expecting " + expected.toString(recognizer.getVocabulary())
+                : "no viable alternative at input '" + offendingText + "'";
     }
 
     /** Returns the offending token in square brackets, preceded by some context. */

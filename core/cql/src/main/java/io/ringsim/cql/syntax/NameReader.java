@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.antlr.v4.runtime.tree.ParseTree;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +76,7 @@ final class NameReader {
         try {
             return Integer.parseInt(argument.getText());
         } catch (NumberFormatException e) {
-            throw new SyntaxError("Invalid dimension " + argument.getText());
+            throw new SyntaxError("Invalid dimension " + argument.getText(), e);
         }
     }
 
@@ -91,20 +92,24 @@ final class NameReader {
             } else if (property.name().size() > 1) {
                 read.texts().put(name, of(property.name(1)));
             } else {
-                var map = new TreeMap<String, String>();
-                for (var entry : property.entry()) {
-                    if (entry.value instanceof CqlParser.ColumnOfContext) {
-                        throw new SyntaxError("no viable alternative at input '" + entry.value.getText()
-                                + "': string values must be quoted");
-                    }
-                    if (map.put(text(entry.key), text(entry.value)) != null) {
-                        throw new SyntaxError("Multiple definition for property " + text(entry.key));
-                    }
-                }
-                read.maps().put(name, map);
+                read.maps().put(name, mapOf(property));
             }
         }
         return read;
+    }
+
+    private static SortedMap<String, String> mapOf(PropertyContext property) {
+        var map = new TreeMap<String, String>();
+        for (var entry : property.entry()) {
+            if (entry.value instanceof CqlParser.ColumnOfContext) {
+                throw new SyntaxError(
+                        "no viable alternative at input '" + entry.value.getText() + "': string values must be quoted");
+            }
+            if (map.put(text(entry.key), text(entry.value)) != null) {
+                throw new SyntaxError("Multiple definition for property " + text(entry.key));
+            }
+        }
+        return map;
     }
 
     private static String text(ParseTree literal) {

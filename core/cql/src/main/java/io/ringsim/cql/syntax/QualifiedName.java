@@ -7,6 +7,6 @@ import java.util.Optional;
 public record QualifiedName(Optional<String> keyspace, String name) {
     @Override
     public String toString() {
-        return keyspace.map(given -> CqlName.quoted(given) + ".").orElse("") + CqlName.quoted(name);
+        return keyspace.map(keyspaceName -> CqlName.quoted(keyspaceName) + ".").orElse("") + CqlName.quoted(name);
     }
 }

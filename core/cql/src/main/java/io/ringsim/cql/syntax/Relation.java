@@ -25,9 +25,9 @@ public sealed interface Relation {
         }
 
         public static Comparison of(String symbol) {
-            for (var each : values()) {
-                if (each.symbol.equals(symbol)) {
-                    return each;
+            for (var operator : values()) {
+                if (operator.symbol.equals(symbol)) {
+                    return operator;
                 }
             }
             throw new IllegalArgumentException("unknown comparison operator " + symbol);
@@ -81,8 +81,8 @@ public sealed interface Relation {
 
         @Override
         public String toString() {
-            return key.map(given -> "[" + given + "]").orElse("")
-                    + field.map(given -> "." + CqlName.quoted(given)).orElse("");
+            return key.map(keyTerm -> "[" + keyTerm + "]").orElse("")
+                    + field.map(fieldName -> "." + CqlName.quoted(fieldName)).orElse("");
         }
     }
 

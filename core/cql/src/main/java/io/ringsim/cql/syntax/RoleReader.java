@@ -132,8 +132,8 @@ final class RoleReader extends CqlBaseVisitor<Statement> {
                         : Optional.of(options.SUPERUSER() != null));
     }
 
-    private static RoleOptions options(List<CqlParser.RoleOptionContext> all) {
-        for (var option : all) {
+    private static RoleOptions options(List<CqlParser.RoleOptionContext> options) {
+        for (var option : options) {
             if (option.other != null) {
                 // Any other word is not quoted, because it may be a part of a password with an unescaped quote.
                 var name = option.other.getText().toUpperCase(Locale.ROOT);
@@ -143,20 +143,20 @@ final class RoleReader extends CqlBaseVisitor<Statement> {
             }
         }
         return new RoleOptions(
-                only(all, "PASSWORD", option -> option.PASSWORD() != null)
+                only(options, "PASSWORD", option -> option.PASSWORD() != null)
                         .map(option ->
                                 new Password(NameReader.unquoted(option.STRING().getText()), option.HASHED() != null)),
-                only(all, "LOGIN", option -> option.LOGIN() != null).map(RoleReader::isTrue),
-                only(all, "SUPERUSER", option -> option.SUPERUSER() != null).map(RoleReader::isTrue));
+                only(options, "LOGIN", option -> option.LOGIN() != null).map(RoleReader::isTrue),
+                only(options, "SUPERUSER", option -> option.SUPERUSER() != null).map(RoleReader::isTrue));
     }
 
     private static Optional<CqlParser.RoleOptionContext> only(
-            List<CqlParser.RoleOptionContext> all, String name, Predicate<CqlParser.RoleOptionContext> matches) {
-        var found = all.stream().filter(matches).toList();
-        if (found.size() > 1) {
+            List<CqlParser.RoleOptionContext> options, String name, Predicate<CqlParser.RoleOptionContext> matches) {
+        var matching = options.stream().filter(matches).toList();
+        if (matching.size() > 1) {
             throw new SyntaxError("Multiple definition for property '" + name + "'");
         }
-        return found.stream().findFirst();
+        return matching.stream().findFirst();
     }
 
     private static boolean isTrue(CqlParser.RoleOptionContext option) {

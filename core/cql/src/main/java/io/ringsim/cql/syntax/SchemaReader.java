@@ -46,10 +46,10 @@ final class SchemaReader extends CqlBaseVisitor<Statement> {
         var columns = new ArrayList<Statement.ColumnSpec>();
         var keys = new ArrayList<Statement.PrimaryKey>();
         for (var element : create.tableElement()) {
-            if (element instanceof CqlParser.TableColumnContext given) {
-                var column = column(given.column());
+            if (element instanceof CqlParser.TableColumnContext tableColumn) {
+                var column = column(tableColumn.column());
                 columns.add(column);
-                if (given.PRIMARY() != null) {
+                if (tableColumn.PRIMARY() != null) {
                     keys.add(new Statement.PrimaryKey(List.of(column.name()), List.of()));
                 }
             } else if (element instanceof CqlParser.PrimaryKeyContext key) {
@@ -121,7 +121,7 @@ final class SchemaReader extends CqlBaseVisitor<Statement> {
         try {
             return Long.parseLong(integer.getText());
         } catch (NumberFormatException e) {
-            throw CqlError.invalid(String.valueOf(e.getMessage()));
+            throw CqlError.invalid(String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -150,16 +150,21 @@ final class SchemaReader extends CqlBaseVisitor<Statement> {
 
     @Override
     public Statement visitAlterType(CqlParser.AlterTypeContext alter) {
-        var alteration = alter.typeField() != null
-                ? new Statement.AddColumns(isPresent(alter.ifNotExists()), List.of(field(alter.typeField())))
-                : alter.RENAME() != null
-                        ? new Statement.RenameColumns(
-                                isAfter(alter.ifExists(), alter.qualifiedName(), true), renamings(alter.renaming()))
-                        : new Statement.ChangeType();
+        var alteration = typeAlteration(alter);
         return new Statement.AlterType(
                 NameReader.of(alter.qualifiedName()),
                 isAfter(alter.ifExists(), alter.qualifiedName(), false),
                 alteration);
+    }
+
+    private static Statement.Alteration typeAlteration(CqlParser.AlterTypeContext alter) {
+        if (alter.typeField() != null) {
+            return new Statement.AddColumns(isPresent(alter.ifNotExists()), List.of(field(alter.typeField())));
+        } else if (alter.RENAME() != null) {
+            return new Statement.RenameColumns(
+                    isAfter(alter.ifExists(), alter.qualifiedName(), true), renamings(alter.renaming()));
+        }
+        return new Statement.ChangeType();
     }
 
     /**
@@ -167,10 +172,10 @@ final class SchemaReader extends CqlBaseVisitor<Statement> {
      * otherwise before it.
      */
     private static boolean isAfter(
-            List<CqlParser.IfExistsContext> all, CqlParser.QualifiedNameContext name, boolean isAfter) {
-        return all.stream()
-                .anyMatch(each ->
-                        each.getStart().getStartIndex() > name.getStart().getStartIndex() == isAfter);
+            List<CqlParser.IfExistsContext> clauses, CqlParser.QualifiedNameContext name, boolean isAfter) {
+        return clauses.stream()
+                .anyMatch(clause ->
+                        clause.getStart().getStartIndex() > name.getStart().getStartIndex() == isAfter);
     }
 
     @Override
@@ -226,13 +231,15 @@ final class SchemaReader extends CqlBaseVisitor<Statement> {
     public Statement visitDescribe(CqlParser.DescribeContext describe) {
         var described = describe.described();
         boolean internals = describe.INTERNALS() != null;
-        if (described instanceof CqlParser.DescribesOneContext one) {
-            var kind = one.tableWord() != null ? "table" : NameReader.lower(one.getChild(0));
-            return new Statement.Describe(kind, Optional.of(NameReader.of(one.qualifiedName())), false, internals);
+        if (described instanceof CqlParser.DescribesOneContext describesOne) {
+            var kind = describesOne.tableWord() != null ? "table" : NameReader.lower(describesOne.getChild(0));
+            return new Statement.Describe(
+                    kind, Optional.of(NameReader.of(describesOne.qualifiedName())), false, internals);
         } else if (described instanceof CqlParser.DescribesSchemaContext schema && schema.FULL() != null) {
             return new Statement.Describe("full schema", Optional.empty(), false, internals);
-        } else if (described instanceof CqlParser.DescribesAnyContext any) {
-            return new Statement.Describe("any", Optional.of(NameReader.of(any.qualifiedName())), false, internals);
+        } else if (described instanceof CqlParser.DescribesAnyContext describesAny) {
+            return new Statement.Describe(
+                    "any", Optional.of(NameReader.of(describesAny.qualifiedName())), false, internals);
         } else if (described instanceof CqlParser.DescribesKeyspaceContext keyspace) {
             return new Statement.Describe(
                     "keyspace",

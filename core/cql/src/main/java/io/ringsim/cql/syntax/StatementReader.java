@@ -170,15 +170,19 @@ final class StatementReader extends CqlBaseVisitor<Statement> {
 
     @Override
     public Statement visitBatch(CqlParser.BatchContext batch) {
-        var kind = batch.UNLOGGED() != null
-                ? Statement.BatchKind.UNLOGGED
-                : batch.COUNTER() != null ? Statement.BatchKind.COUNTER : Statement.BatchKind.LOGGED;
         return new Statement.Batch(
-                kind,
+                kindOf(batch),
                 using(batch.using()),
                 batch.write().stream()
                         .map(write -> (Statement.Write) visit(write))
                         .toList());
+    }
+
+    private static Statement.BatchKind kindOf(CqlParser.BatchContext batch) {
+        if (batch.UNLOGGED() != null) {
+            return Statement.BatchKind.UNLOGGED;
+        }
+        return batch.COUNTER() != null ? Statement.BatchKind.COUNTER : Statement.BatchKind.LOGGED;
     }
 
     @Override

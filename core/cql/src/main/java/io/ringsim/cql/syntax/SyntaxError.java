@@ -8,4 +8,8 @@ public final class SyntaxError extends RuntimeException {
     SyntaxError(String message) {
         super(message, null, false, false);
     }
+
+    SyntaxError(String message, Throwable cause) {
+        super(message, cause, false, false);
+    }
 }

@@ -45,7 +45,7 @@ public sealed interface Term {
 
         @Override
         public String toString() {
-            return name.map(given -> ":" + given).orElse("?");
+            return name.map(markerName -> ":" + markerName).orElse("?");
         }
     }
 

@@ -17,11 +17,11 @@ public record TypeName(Optional<String> keyspace, String name, List<TypeName> pa
 
     @Override
     public String toString() {
-        var own = keyspace.map(given -> given + ".").orElse("") + name;
+        var qualifiedName = keyspace.map(keyspaceName -> keyspaceName + ".").orElse("") + name;
         if (parts.isEmpty()) {
-            return own;
+            return qualifiedName;
         }
-        return own + "<" + parts.stream().map(TypeName::toString).collect(Collectors.joining(", "))
+        return qualifiedName + "<" + parts.stream().map(TypeName::toString).collect(Collectors.joining(", "))
                 + (dimension > 0 ? ", " + dimension : "") + ">";
     }
 }

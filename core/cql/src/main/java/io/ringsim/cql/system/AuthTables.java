@@ -12,11 +12,13 @@ record AuthTables(Roles roles) {
     void fill(String table, VirtualTableBuilder rows) {
         switch (table) {
             case "roles" -> roles.all().forEach(role -> rows.add(role(role)));
-            case "role_members" -> roles.memberships().forEach(each -> rows.addValues(each.role(), each.member()));
+            case "role_members" ->
+                roles.memberships().forEach(membership -> rows.addValues(membership.role(), membership.member()));
             case "role_permissions" ->
-                roles.grants().forEach(each -> rows.addValues(each.role(), path(each.resource()), each.permissions()));
+                roles.grants()
+                        .forEach(grant -> rows.addValues(grant.role(), path(grant.resource()), grant.permissions()));
             case "resource_role_permissons_index" ->
-                roles.grants().forEach(each -> rows.addValues(path(each.resource()), each.role()));
+                roles.grants().forEach(grant -> rows.addValues(path(grant.resource()), grant.role()));
             default -> {
                 // No role is restricted to datacenters or bound to a certificate.
             }
@@ -31,7 +33,7 @@ record AuthTables(Roles roles) {
         row.put(
                 "member_of",
                 roles.memberships().stream()
-                        .filter(each -> each.member().equals(role.name()))
+                        .filter(membership -> membership.member().equals(role.name()))
                         .map(RoleMembership::role)
                         .toList());
         if (!role.hash().isEmpty()) {

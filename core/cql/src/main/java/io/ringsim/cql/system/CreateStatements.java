@@ -164,24 +164,29 @@ final class CreateStatements {
                 column -> lines.append("    " + declared(column.name(), column.type(), column.kind()) + ",\n"));
         lines.setLength(lines.length() - 2);
         if (!isSimple) {
-            var partition = CqlTable.names(table.partitionKey(), Column::toString);
-            var clustering = CqlTable.names(table.clustering(), Column::toString);
-            lines.append(",\n    PRIMARY KEY (")
-                    .append(table.partitionKey().size() > 1 ? "(" + partition + ")" : partition)
-                    .append(clustering.isEmpty() ? "" : ", " + clustering)
-                    .append(")");
+            lines.append(",\n    ").append(primaryKeyClause(table));
         }
         lines.append("\n) WITH ").append(leadingOptions);
         if (!table.clustering().isEmpty()) {
-            lines.append("CLUSTERING ORDER BY (")
-                    .append(CqlTable.names(
-                            table.clustering(), column -> column + (column.isDescending() ? " DESC" : " ASC")))
-                    .append(")\n    AND ");
+            lines.append(clusteringOrderClause(table)).append("\n    AND ");
         }
         return lines.append(PROPERTIES.stream()
                         .map(property -> property(property, properties))
                         .collect(Collectors.joining("\n    AND ", "", ";")))
                 .toString();
+    }
+
+    private static String primaryKeyClause(CqlTable table) {
+        var partition = CqlTable.names(table.partitionKey(), Column::toString);
+        var clustering = CqlTable.names(table.clustering(), Column::toString);
+        return "PRIMARY KEY (" + (table.partitionKey().size() > 1 ? "(" + partition + ")" : partition)
+                + (clustering.isEmpty() ? "" : ", " + clustering) + ")";
+    }
+
+    private static String clusteringOrderClause(CqlTable table) {
+        var orderings =
+                CqlTable.names(table.clustering(), column -> column + (column.isDescending() ? " DESC" : " ASC"));
+        return "CLUSTERING ORDER BY (" + orderings + ")";
     }
 
     private static int rank(Column column) {
@@ -196,6 +201,9 @@ final class CreateStatements {
         var name = template.substring(0, equal);
         var defaultValue = template.substring(equal + 1);
         var value = properties.get(name);
-        return name + " = " + (value == null ? defaultValue : defaultValue.startsWith("'") ? text(value) : value);
+        if (value == null) {
+            return name + " = " + defaultValue;
+        }
+        return name + " = " + (defaultValue.startsWith("'") ? text(value) : value);
     }
 }

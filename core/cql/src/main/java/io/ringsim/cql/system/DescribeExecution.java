@@ -140,7 +140,7 @@ public final class DescribeExecution {
         var keyspaces = new TreeSet<>(SystemKeyspaceNames.ALL);
         catalog.schema()
                 .keyspaces()
-                .forEach(each -> keyspaces.add(each.keyspace().name()));
+                .forEach(definition -> keyspaces.add(definition.keyspace().name()));
         return keyspaces;
     }
 

@@ -31,13 +31,13 @@ final class SchemaTables {
      * cannot select from any other.
      */
     static void fill(String table, List<CqlTable> systemTables, VirtualTableBuilder rows) {
-        for (var each : systemTables) {
-            var id = each.id();
+        for (var systemTable : systemTables) {
+            var id = systemTable.id();
             if (table.equals("tables")) {
                 var tableUuid = UUID.nameUUIDFromBytes((id.keyspace() + id.table()).getBytes(StandardCharsets.UTF_8));
                 rows.add(table(id, tableUuid, TableProperties.defaults()));
             } else if (table.equals("columns")) {
-                each.columns().forEach(column -> rows.add(column(id, column)));
+                systemTable.columns().forEach(column -> rows.add(column(id, column)));
             }
         }
     }
@@ -45,7 +45,8 @@ final class SchemaTables {
     void fill(String table, VirtualTableBuilder rows) {
         if (table.equals("keyspaces")) {
             SystemKeyspace.all(catalog.schema())
-                    .forEach(each -> rows.addValues(each.name(), each.durableWrites(), each.replication()));
+                    .forEach(definition ->
+                            rows.addValues(definition.name(), definition.durableWrites(), definition.replication()));
         }
         for (var keyspace : catalog.schema().keyspaces()) {
             var name = keyspace.keyspace().name();
@@ -133,9 +134,8 @@ final class SchemaTables {
         var row = row(table);
         row.put("column_name", column.name());
         row.put("column_name_bytes", column.id());
-        row.put(
-                "clustering_order",
-                column.kind() != Column.Kind.CLUSTERING ? "none" : column.isDescending() ? "desc" : "asc");
+        var direction = column.isDescending() ? "desc" : "asc";
+        row.put("clustering_order", column.kind() == Column.Kind.CLUSTERING ? direction : "none");
         row.put("kind", column.kind().name().toLowerCase(Locale.ROOT));
         row.put("position", column.position());
         row.put("type", column.type());

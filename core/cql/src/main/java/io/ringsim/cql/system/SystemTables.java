@@ -47,7 +47,9 @@ public final class SystemTables {
 
     private static SortedMap<TableId, String> texts() {
         var texts = new TreeMap<TableId, String>();
-        for (var line : text().lines().filter(each -> each.startsWith(CREATE)).toList()) {
+        for (var line : text().lines()
+                .filter(scriptLine -> scriptLine.startsWith(CREATE))
+                .toList()) {
             var name = line.substring(CREATE.length(), line.indexOf(" (")).split("\\.", 2);
             texts.put(new TableId(name[0], name[1].replace("\"", "")), line);
         }

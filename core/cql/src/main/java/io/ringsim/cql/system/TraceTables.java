@@ -38,7 +38,7 @@ final class TraceTables {
         address(row, "coordinator", "coordinator_port", request.coordinator());
         row.put("duration", request.duration());
         var parameters = new TreeMap<String, String>();
-        request.parameters().forEach(each -> parameters.put(each.name(), each.value()));
+        request.parameters().forEach(parameter -> parameters.put(parameter.name(), parameter.value()));
         row.put("parameters", parameters);
         row.put("request", request.request());
         row.put("started_at", Bytes.ofLong(request.started() / 1_000));

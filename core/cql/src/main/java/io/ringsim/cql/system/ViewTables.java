@@ -43,9 +43,10 @@ record ViewTables(CqlClusterInfo cluster, CqlServerInfo server, Node.State node,
             case "clients" -> server.clients().get().forEach(rows::add);
             case "sai_column_indexes" ->
                 catalog.schema().tables().stream()
-                        .filter(each -> !each.indexes().isEmpty())
-                        .flatMap(each -> catalog.table(each.metadata().id()).stream())
-                        .forEach(each -> indexes(each, rows));
+                        .filter(definition -> !definition.indexes().isEmpty())
+                        .flatMap(definition ->
+                                catalog.table(definition.metadata().id()).stream())
+                        .forEach(indexedTable -> indexes(indexedTable, rows));
             default -> throw new IllegalStateException("no rows are defined for system_views." + table);
         }
     }

@@ -92,12 +92,13 @@ final class VirtualTableBuilder {
         } else if (type instanceof MapType map) {
             var parts = new ArrayList<Bytes>();
             ((Map<?, ?>) value)
-                    .forEach((key, each) -> parts.addAll(List.of(of(map.key(), key), of(map.value(), each))));
+                    .forEach((key, entryValue) ->
+                            parts.addAll(List.of(of(map.key(), key), of(map.value(), entryValue))));
             return map.of(parts);
         }
         var element = type instanceof SetType set ? set.element() : ((ListType) type).element();
-        var parts =
-                ((Collection<?>) value).stream().map(each -> of(element, each)).toList();
+        var parts = ((Collection<?>) value)
+                .stream().map(member -> of(element, member)).toList();
         return type instanceof SetType set ? set.of(parts) : Elements.toCollection(parts, 1);
     }
 
@@ -105,7 +106,7 @@ final class VirtualTableBuilder {
     List<Partition> partitions() {
         var partitions = new ArrayList<Partition>();
         rows.forEach((bytes, partitionRows) -> {
-            partitionRows.sort((one, other) -> table.order().compare(one.clustering(), other.clustering()));
+            partitionRows.sort((row, other) -> table.order().compare(row.clustering(), other.clustering()));
             partitions.add(Partition.of(Key.of(table.partitioner(), bytes), partitionRows));
         });
         partitions.sort(Comparator.comparing(Partition::key));

@@ -19,23 +19,23 @@ enum Assignability {
     }
 
     /**
-     * Tests whether a value of type {@code given} can be assigned to the target type. Assignment is allowed if the
+     * Tests whether a value of type {@code source} can be assigned to the target type. Assignment is allowed if the
      * serialized forms are compatible: for example, an int is a valid varint, and any value is a valid blob.
      */
-    static Assignability of(CqlType given, CqlType target) {
-        if (given.frozen().equals(target.frozen())) {
+    static Assignability of(CqlType source, CqlType target) {
+        if (source.frozen().equals(target.frozen())) {
             return EXACT;
         }
         return weakIf(target instanceof SimpleType simple
                 && switch (simple) {
                     case BLOB -> true;
-                    case TEXT -> given == SimpleType.ASCII;
-                    case UUID -> given == SimpleType.TIMEUUID;
-                    case DATE -> given == SimpleType.INT;
-                    case TIME, TIMESTAMP -> given == SimpleType.BIGINT;
-                    case BIGINT -> given == SimpleType.TIMESTAMP;
+                    case TEXT -> source == SimpleType.ASCII;
+                    case UUID -> source == SimpleType.TIMEUUID;
+                    case DATE -> source == SimpleType.INT;
+                    case TIME, TIMESTAMP -> source == SimpleType.BIGINT;
+                    case BIGINT -> source == SimpleType.TIMESTAMP;
                     case VARINT ->
-                        given == SimpleType.INT || given == SimpleType.BIGINT || given == SimpleType.TIMESTAMP;
+                        source == SimpleType.INT || source == SimpleType.BIGINT || source == SimpleType.TIMESTAMP;
                     default -> false;
                 });
     }

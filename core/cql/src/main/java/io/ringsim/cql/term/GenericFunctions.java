@@ -84,14 +84,18 @@ final class GenericFunctions {
     static List<CqlType> arguments(String function, CqlType first, int count) {
         var types = new ArrayList<CqlType>(List.of(first));
         for (int i = 1; i < count; i++) {
-            types.add(
-                    function.startsWith("mask_replace") || function.startsWith("similarity_")
-                            ? first
-                            : function.equals("floor")
-                                    ? (i == 1 ? SimpleType.DURATION : first)
-                                    : i == 3 ? SimpleType.TEXT : SimpleType.INT);
+            types.add(argumentType(function, first, i));
         }
         return types;
+    }
+
+    private static CqlType argumentType(String function, CqlType first, int position) {
+        if (function.startsWith("mask_replace") || function.startsWith("similarity_")) {
+            return first;
+        } else if (function.equals("floor")) {
+            return position == 1 ? SimpleType.DURATION : first;
+        }
+        return position == 3 ? SimpleType.TEXT : SimpleType.INT;
     }
 
     static Expression of(Term.Call call, List<Expression> arguments) {
@@ -122,32 +126,12 @@ final class GenericFunctions {
     }
 
     private Expression ofCollection(Expression collection) {
-        boolean isMap = type instanceof MapType;
         if (name.startsWith("map_")) {
-            require(isMap, "map");
-            var map = (MapType) type;
-            boolean isMapKeys = name.equals("map_keys");
-            return of(
-                    collection, isMapKeys ? new SetType(map.key(), false) : new ListType(map.value(), false), value -> {
-                        var parts = Elements.ofCollection(value, 2);
-                        var half = new ArrayList<Bytes>();
-                        for (int i = isMapKeys ? 0 : 1; i < parts.size(); i += 2) {
-                            half.add(parts.get(i));
-                        }
-                        return Value.of(Elements.toCollection(half, 1));
-                    });
+            return mapKeysOrValues(collection);
+        } else if (name.equals("collection_count")) {
+            return elementCount(collection);
         }
-        if (name.equals("collection_count")) {
-            require(isMap || type instanceof ListType || type instanceof SetType, "collection");
-            return of(
-                    collection,
-                    SimpleType.INT,
-                    value -> Value.of(ValueText.ofInt(
-                            Elements.ofCollection(value, isMap ? 2 : 1).size() / (isMap ? 2 : 1))));
-        }
-        var element = type instanceof ListType list
-                ? list.element()
-                : type instanceof SetType set ? set.element() : (CqlType) SimpleType.BLOB;
+        var element = elementType();
         if (name.equals("collection_min") || name.equals("collection_max")) {
             require(type instanceof ListType || type instanceof SetType, "set or list");
             Comparator<Bytes> order = name.equals("collection_min") ? element.reversed() : element;
@@ -168,6 +152,39 @@ final class GenericFunctions {
         });
     }
 
+    private Expression mapKeysOrValues(Expression collection) {
+        require(type instanceof MapType, "map");
+        var map = (MapType) type;
+        boolean isMapKeys = name.equals("map_keys");
+        return of(collection, isMapKeys ? new SetType(map.key(), false) : new ListType(map.value(), false), value -> {
+            var parts = Elements.ofCollection(value, 2);
+            var half = new ArrayList<Bytes>();
+            for (int i = isMapKeys ? 0 : 1; i < parts.size(); i += 2) {
+                half.add(parts.get(i));
+            }
+            return Value.of(Elements.toCollection(half, 1));
+        });
+    }
+
+    private Expression elementCount(Expression collection) {
+        boolean isMap = type instanceof MapType;
+        require(isMap || type instanceof ListType || type instanceof SetType, "collection");
+        int partsPerElement = isMap ? 2 : 1;
+        return of(
+                collection,
+                SimpleType.INT,
+                value -> Value.of(ValueText.ofInt(
+                        Elements.ofCollection(value, partsPerElement).size() / partsPerElement)));
+    }
+
+    /** Returns the element type of a list or set, or {@code blob} for any other type. */
+    private CqlType elementType() {
+        if (type instanceof ListType list) {
+            return list.element();
+        }
+        return type instanceof SetType set ? set.element() : SimpleType.BLOB;
+    }
+
     private static Expression of(Expression argument, CqlType result, Function<Bytes, Value> body) {
         return Expression.of(result, scope -> {
             var value = argument.computeArgument(scope);
@@ -176,7 +193,6 @@ final class GenericFunctions {
     }
 
     private Expression mask(List<Expression> arguments) {
-        var masked = arguments.get(0);
         return switch (name) {
             case "mask_null" -> Expression.of(type, scope -> Value.NULL);
             case "mask_replace" -> {
@@ -187,27 +203,28 @@ final class GenericFunctions {
             default -> {
                 require(type == SimpleType.TEXT || type == SimpleType.ASCII, "text");
                 check(arguments.size() > 2, "Invalid number of arguments for function system." + name);
-                yield Expression.of(type, scope -> {
-                    var value = masked.compute(scope);
-                    if (!value.isPresent()) {
-                        return Value.NULL;
-                    }
-                    var text = value.bytes().toUtf8();
-                    int begin = count(arguments.get(1), scope);
-                    int end = text.length() - count(arguments.get(2), scope);
-                    var sign = arguments.size() > 3
-                            ? arguments.get(3).compute(scope).bytes().toUtf8()
-                            : "*";
-                    scope.budget().charge(4L * text.length() * Math.max(1, sign.length()), "masked text");
-                    var shown = new StringBuilder();
-                    for (int i = 0; i < text.length(); i++) {
-                        boolean isInner = i >= begin && i < end;
-                        shown.append(isInner == name.equals("mask_inner") ? sign : text.substring(i, i + 1));
-                    }
-                    return Value.of(Bytes.utf8(shown.toString()));
-                });
+                yield Expression.of(type, scope -> maskText(arguments, scope));
             }
         };
+    }
+
+    private Value maskText(List<Expression> arguments, EvaluationScope scope) {
+        var value = arguments.get(0).compute(scope);
+        if (!value.isPresent()) {
+            return Value.NULL;
+        }
+        var text = value.bytes().toUtf8();
+        int begin = count(arguments.get(1), scope);
+        int end = text.length() - count(arguments.get(2), scope);
+        var sign =
+                arguments.size() > 3 ? arguments.get(3).compute(scope).bytes().toUtf8() : "*";
+        scope.budget().charge(4L * text.length() * Math.max(1, sign.length()), "masked text");
+        var shown = new StringBuilder();
+        for (int i = 0; i < text.length(); i++) {
+            boolean isInner = i >= begin && i < end;
+            shown.append(isInner == name.equals("mask_inner") ? sign : text.substring(i, i + 1));
+        }
+        return Value.of(Bytes.utf8(shown.toString()));
     }
 
     private static int count(Expression of, EvaluationScope scope) {
@@ -273,8 +290,8 @@ final class GenericFunctions {
                 "Invalid call to function floor, none of its type signatures match");
         return Expression.of(isDate ? SimpleType.DATE : SimpleType.TIMESTAMP, scope -> {
             var values = new ArrayList<Bytes>();
-            for (var given : arguments) {
-                var value = given.emptyAsNull().compute(scope);
+            for (var argument : arguments) {
+                var value = argument.emptyAsNull().compute(scope);
                 if (!value.isPresent()) {
                     return Value.NULL;
                 }

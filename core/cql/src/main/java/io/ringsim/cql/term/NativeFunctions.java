@@ -42,8 +42,9 @@ final class NativeFunctions {
 
     private void add(String name, List<SimpleType> arguments, SimpleType result, CqlFunction.Body body) {
         var simple = name.replace("_", "");
-        for (var each : simple.equals(name) ? List.of(name) : List.of(name, simple)) {
-            byName.computeIfAbsent(each, any -> new ArrayList<>()).add(new CqlFunction(each, arguments, result, body));
+        for (var alias : simple.equals(name) ? List.of(name) : List.of(name, simple)) {
+            byName.computeIfAbsent(alias, any -> new ArrayList<>())
+                    .add(new CqlFunction(alias, arguments, result, body));
         }
     }
 
@@ -135,8 +136,10 @@ final class NativeFunctions {
                 try {
                     type.validate(value.bytes());
                 } catch (InvalidValueException e) {
-                    throw CqlError.invalid("In call to function system." + name + ", value 0x"
-                            + value.bytes().toHex() + " is not a valid binary representation for type " + type);
+                    throw CqlError.invalid(
+                            "In call to function system." + name + ", value 0x"
+                                    + value.bytes().toHex() + " is not a valid binary representation for type " + type,
+                            e);
                 }
                 return value;
             })));

@@ -105,10 +105,8 @@ final class Numbers {
         boolean isDecimal = type == SimpleType.DECIMAL;
         boolean isDivision = operator == '/' || operator == '%';
         if (isDivision && right.signum() == 0) {
-            throw new ArithmeticException(
-                    !isArbitraryPrecision(type)
-                            ? "/ by zero"
-                            : isDecimal && operator == '%' ? "Division by zero" : "BigInteger divide by zero");
+            var message = isDecimal && operator == '%' ? "Division by zero" : "BigInteger divide by zero";
+            throw new ArithmeticException(isArbitraryPrecision(type) ? message : "/ by zero");
         }
         long digits = (long) left.precision() + right.precision() + Math.abs(left.scale() - right.scale());
         if (isDivision && digits > MAX_QUOTIENT_DIGITS) {

@@ -42,11 +42,11 @@ final class Operators {
     }
 
     private static List<CqlFunction> define(char operator) {
-        var all = new ArrayList<CqlFunction>();
+        var overloads = new ArrayList<CqlFunction>();
         for (var left : Numbers.TYPES) {
             for (var right : Numbers.TYPES) {
                 var result = Numbers.common(left, right);
-                all.add(define(
+                overloads.add(define(
                         operator,
                         left,
                         right,
@@ -56,19 +56,26 @@ final class Operators {
         }
         if (operator == '+' || operator == '-') {
             for (var time : List.of(SimpleType.TIMESTAMP, SimpleType.DATE)) {
-                all.add(define(operator, time, SimpleType.DURATION, time, (a, b) -> shifted(operator, time, a, b)));
+                overloads.add(
+                        define(operator, time, SimpleType.DURATION, time, (a, b) -> shifted(operator, time, a, b)));
             }
         }
         if (operator == '+') {
-            var texts = List.of(SimpleType.TEXT, SimpleType.ASCII);
-            for (var left : texts) {
-                for (var right : texts) {
-                    var result = left == right ? left : SimpleType.TEXT;
-                    all.add(define(operator, left, right, result, (a, b) -> Bytes.utf8(a.toUtf8() + b.toUtf8())));
-                }
+            overloads.addAll(concatenations());
+        }
+        return List.copyOf(overloads);
+    }
+
+    private static List<CqlFunction> concatenations() {
+        var overloads = new ArrayList<CqlFunction>();
+        var texts = List.of(SimpleType.TEXT, SimpleType.ASCII);
+        for (var left : texts) {
+            for (var right : texts) {
+                var result = left == right ? left : SimpleType.TEXT;
+                overloads.add(define('+', left, right, result, (a, b) -> Bytes.utf8(a.toUtf8() + b.toUtf8())));
             }
         }
-        return List.copyOf(all);
+        return overloads;
     }
 
     private static Bytes shifted(char operator, SimpleType type, Bytes time, Bytes by) {
@@ -93,11 +100,13 @@ final class Operators {
                 return Value.of(
                         body.apply(arguments.get(0).bytes(), arguments.get(1).bytes()));
             } catch (ArithmeticException | DateTimeException e) {
-                throw new CqlError(new FunctionFailure(
-                        "the operation '" + left + " " + operator + " " + right + "' failed: " + e.getMessage(),
-                        "system",
-                        nameOf(operator),
-                        List.of(left.toString(), right.toString())));
+                throw new CqlError(
+                        new FunctionFailure(
+                                "the operation '" + left + " " + operator + " " + right + "' failed: " + e.getMessage(),
+                                "system",
+                                nameOf(operator),
+                                List.of(left.toString(), right.toString())),
+                        e);
             }
         });
     }

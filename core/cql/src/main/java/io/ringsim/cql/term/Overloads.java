@@ -48,26 +48,27 @@ record Overloads(String name, Term term, List<CqlFunction> candidates) {
     }
 
     private CqlFunction checked(CqlFunction only, TermCompiler terms) {
-        var given = term.parts();
+        var argumentTerms = term.parts();
         var types = only.arguments();
         check(
-                given.size() == types.size(),
+                argumentTerms.size() == types.size(),
                 "Invalid number of arguments in call to function system." + only.name() + ": " + types.size()
-                        + " required but " + given.size() + " provided");
-        for (int i = 0; i < given.size(); i++) {
+                        + " required but " + argumentTerms.size() + " provided");
+        for (int i = 0; i < argumentTerms.size(); i++) {
             check(
-                    terms.isAssignable(given.get(i), types.get(i)),
-                    "Type error: " + given.get(i) + " cannot be passed as argument " + i + " of function system."
-                            + only.name() + " of type " + types.get(i));
+                    terms.isAssignable(argumentTerms.get(i), types.get(i)),
+                    "Type error: " + argumentTerms.get(i) + " cannot be passed as argument " + i
+                            + " of function system." + only.name() + " of type " + types.get(i));
         }
         return only;
     }
 
     private Assignability match(CqlFunction candidate, TermCompiler terms) {
-        var given = term.parts();
-        var match = given.size() == candidate.arguments().size() ? Assignability.EXACT : Assignability.NONE;
-        for (int i = 0; i < given.size() && match.isAssignable(); i++) {
-            match = match.and(terms.match(given.get(i), candidate.arguments().get(i)));
+        var argumentTerms = term.parts();
+        var match = argumentTerms.size() == candidate.arguments().size() ? Assignability.EXACT : Assignability.NONE;
+        for (int i = 0; i < argumentTerms.size() && match.isAssignable(); i++) {
+            match = match.and(
+                    terms.match(argumentTerms.get(i), candidate.arguments().get(i)));
         }
         return match;
     }
@@ -82,7 +83,7 @@ record Overloads(String name, Term term, List<CqlFunction> candidates) {
         return expectedType
                 .filter(type -> isPlain)
                 .flatMap(type -> compatible.stream()
-                        .filter(each -> each.arguments().stream().allMatch(type::equals))
+                        .filter(candidate -> candidate.arguments().stream().allMatch(type::equals))
                         .findFirst());
     }
 

@@ -139,7 +139,10 @@ public final class TermCompiler {
         return switch (literal.kind()) {
             case INTEGER -> {
                 int bits = new BigInteger(literal.text()).bitLength();
-                yield bits < Integer.SIZE ? SimpleType.INT : bits < Long.SIZE ? SimpleType.BIGINT : SimpleType.VARINT;
+                if (bits < Integer.SIZE) {
+                    yield SimpleType.INT;
+                }
+                yield bits < Long.SIZE ? SimpleType.BIGINT : SimpleType.VARINT;
             }
             case FLOAT -> SimpleType.DOUBLE;
             case BOOLEAN -> SimpleType.BOOLEAN;
@@ -215,7 +218,7 @@ public final class TermCompiler {
         try {
             value = Value.of(ValueText.parse(simple, literal.text()));
         } catch (InvalidValueException e) {
-            throw invalid(String.valueOf(e.getMessage()));
+            throw invalid(String.valueOf(e.getMessage()), e);
         }
         return Expression.of(receiver.type(), scope -> value);
     }
@@ -298,7 +301,7 @@ public final class TermCompiler {
         var expression = isFunction(term) ? function(term, Optional.of(receiver.type())) : infer(term);
         if (!Assignability.of(expression.type(), receiver.type()).isAssignable()) {
             var name = term instanceof Term.Call call ? "system." + call.function() : term.toString();
-            throw CqlError.invalid(
+            throw invalid(
                     receiver.name().matches("arg\\d+\\(.*\\)")
                             ? "Type error: " + name + " cannot be passed as argument "
                                     + receiver.name().replaceFirst("arg(\\d+)\\((.*)\\)", "$1 of function $2 of type ")
@@ -320,7 +323,7 @@ public final class TermCompiler {
         try {
             var expected = isSelection() ? Optional.<CqlType>empty() : Optional.of(type);
             var result = overloads(term)
-                    .map(all -> all.choose(this, expected).result())
+                    .map(overloads -> overloads.choose(this, expected).result())
                     .orElseGet(() -> function(term, expected).type());
             return Assignability.of(result, type);
         } catch (CqlError e) {
@@ -344,7 +347,7 @@ public final class TermCompiler {
                         : Value.NULL;
             } catch (InvalidValueException e) {
                 throw new CqlError(
-                        new FunctionFailure(String.valueOf(e.getMessage()), "system", "fromjson", List.of("text")));
+                        new FunctionFailure(String.valueOf(e.getMessage()), "system", "fromjson", List.of("text")), e);
             }
         });
     }
@@ -374,9 +377,9 @@ public final class TermCompiler {
         }
         var call = (Term.Call) term;
         return Optional.of(BUILTINS.named(lower(call.function())))
-                .filter(all ->
-                        !all.isEmpty() && call.keyspace().orElse("system").equals("system"))
-                .map(all -> new Overloads(call.function(), term, all));
+                .filter(functions ->
+                        !functions.isEmpty() && call.keyspace().orElse("system").equals("system"))
+                .map(functions -> new Overloads(call.function(), term, functions));
     }
 
     private Optional<Overloads> casts(Term.Cast cast) {
@@ -386,9 +389,9 @@ public final class TermCompiler {
         if (match(cast.term(), type) == Assignability.EXACT) {
             return Optional.empty();
         }
-        var all = Casts.to(type, BUILTINS);
-        check(!all.isEmpty(), cast.term() + " cannot be cast to " + type);
-        return Optional.of(new Overloads("system.cast_as_" + type, cast, all));
+        var castFunctions = Casts.to(type, BUILTINS);
+        check(!castFunctions.isEmpty(), cast.term() + " cannot be cast to " + type);
+        return Optional.of(new Overloads("system.cast_as_" + type, cast, castFunctions));
     }
 
     /** Compiles a context-dependent function, or a generic function whose signature depends on its first argument. */
@@ -398,7 +401,7 @@ public final class TermCompiler {
         if (special.isPresent()) {
             return special.get();
         }
-        var name = call.keyspace().map(given -> given + ".").orElse("") + call.function();
+        var name = call.keyspace().map(keyspaceName -> keyspaceName + ".").orElse("") + call.function();
         check(GenericFunctions.has(call), "Unknown function " + (isSelection() ? "'" + name + "'" : name + " called"));
         int typed = GenericFunctions.typedArgument(call);
         check(
@@ -418,11 +421,14 @@ public final class TermCompiler {
         return GenericFunctions.of(call, arguments);
     }
 
-    private Expression apply(CqlFunction function, List<Term> given) {
+    private Expression apply(CqlFunction function, List<Term> argumentTerms) {
         var arguments = new ArrayList<Expression>();
-        for (int i = 0; i < given.size(); i++) {
+        for (int i = 0; i < argumentTerms.size(); i++) {
             arguments.add(argument(
-                    function.name(), i, given.get(i), function.arguments().get(i)));
+                    function.name(),
+                    i,
+                    argumentTerms.get(i),
+                    function.arguments().get(i)));
         }
         return Expression.of(function.result(), scope -> {
             var values = new ArrayList<Value>(arguments.size());
@@ -498,9 +504,10 @@ public final class TermCompiler {
             var fields = tuple.fields().stream()
                     .flatMap(field -> ownType(field).stream())
                     .toList();
-            return fields.size() < tuple.fields().size()
-                    ? Optional.empty()
-                    : Optional.of(fields.size() == 1 ? fields.get(0) : new TupleType(fields));
+            if (fields.size() < tuple.fields().size()) {
+                return Optional.empty();
+            }
+            return Optional.of(fields.size() == 1 ? fields.get(0) : new TupleType(fields));
         }
         return Optional.empty();
     }
@@ -530,7 +537,10 @@ public final class TermCompiler {
     }
 
     private static String literalKind(Term term) {
-        return term instanceof Term.SetLiteral ? "set" : term instanceof Term.MapLiteral ? "map" : "tuple type";
+        if (term instanceof Term.SetLiteral) {
+            return "set";
+        }
+        return term instanceof Term.MapLiteral ? "map" : "tuple type";
     }
 
     private Expression elements(

@@ -49,18 +49,18 @@ final class TimeFloor {
                     : Bytes.ofLong(floored.toInstant().toEpochMilli());
         } catch (ArithmeticException | DateTimeException overflow) {
             throw CqlError.invalid(
-                    "The floor cannot be computed for the " + duration + " duration: " + overflow.getMessage());
+                    "The floor cannot be computed for the " + duration + " duration: " + overflow.getMessage(),
+                    overflow);
         }
     }
 
     private static ZonedDateTime timeOf(CqlType type, Bytes value) {
-        return type == SimpleType.TIMESTAMP || type == SimpleType.TIMEUUID
-                ? Instant.ofEpochMilli(
-                                type == SimpleType.TIMESTAMP
-                                        ? value.longAt(0)
-                                        : NativeFunctions.millisOfTimeUuid(value))
-                        .atZone(ZoneOffset.UTC)
-                : Instant.EPOCH.atZone(ZoneOffset.UTC).plusDays(TimeText.epochDay(ValueText.intOf(value)));
+        if (type == SimpleType.TIMESTAMP) {
+            return Instant.ofEpochMilli(value.longAt(0)).atZone(ZoneOffset.UTC);
+        } else if (type == SimpleType.TIMEUUID) {
+            return Instant.ofEpochMilli(NativeFunctions.millisOfTimeUuid(value)).atZone(ZoneOffset.UTC);
+        }
+        return Instant.EPOCH.atZone(ZoneOffset.UTC).plusDays(TimeText.epochDay(ValueText.intOf(value)));
     }
 
     private static ZonedDateTime floor(ZonedDateTime time, ZonedDateTime start, DurationValue duration) {

@@ -49,6 +49,9 @@ public final class Value {
 
     @Override
     public String toString() {
-        return isNull() ? "null" : isUnset() ? "unset" : bytes.toString();
+        if (isNull()) {
+            return "null";
+        }
+        return isUnset() ? "unset" : bytes.toString();
     }
 }

@@ -89,7 +89,7 @@ public final class Variables {
             type.validate(value);
             return Value.of(type.sorted(value));
         } catch (InvalidValueException e) {
-            throw CqlError.invalid(String.valueOf(e.getMessage()));
+            throw CqlError.invalid(String.valueOf(e.getMessage()), e);
         }
     }
 }

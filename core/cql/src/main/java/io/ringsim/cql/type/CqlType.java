@@ -44,8 +44,10 @@ public sealed interface CqlType extends Comparator<Bytes>
 
     /** Describes this type for an error message about durations, for example "tuples containing durations". */
     default String describeWithDurations() {
-        return (this instanceof UserType ? "UDTs" : this instanceof TupleType ? "tuples" : "collections")
-                + " containing durations";
+        if (this instanceof UserType) {
+            return "UDTs containing durations";
+        }
+        return this instanceof TupleType ? "tuples containing durations" : "collections containing durations";
     }
 
     /** Returns true if a column of this type stores each element or field in a separate cell. */

@@ -122,8 +122,8 @@ public sealed interface CqlValue {
     record Sequence(boolean isSet, List<CqlValue> elements) implements CqlValue {
         @Override
         public Object toJava() {
-            var all = elements.stream().map(CqlValue::toJava).toList();
-            return isSet ? Collections.unmodifiableSet(new LinkedHashSet<>(all)) : all;
+            var javaElements = elements.stream().map(CqlValue::toJava).toList();
+            return isSet ? Collections.unmodifiableSet(new LinkedHashSet<>(javaElements)) : javaElements;
         }
 
         @Override

@@ -41,17 +41,21 @@ public record DurationValue(int months, int days, long nanos) {
             var read = rest.startsWith("P") ? iso(rest.substring(1), text) : units(rest, text);
             return isNegative ? new DurationValue(-read.months, -read.days, -read.nanos) : read;
         } catch (ArithmeticException e) {
-            throw invalidDuration(text);
+            throw new InvalidValueException(invalidDurationMessage(text), e);
         } catch (NumberFormatException e) {
             throw new InvalidValueException(String.valueOf(e.getMessage()), e);
         }
     }
 
     private static InvalidValueException invalidDuration(String text) {
-        return new InvalidValueException("Unable to convert '" + text + "' to a duration");
+        return new InvalidValueException(invalidDurationMessage(text));
     }
 
-    private static DurationValue units(String text, String all) {
+    private static String invalidDurationMessage(String text) {
+        return "Unable to convert '" + text + "' to a duration";
+    }
+
+    private static DurationValue units(String text, String literal) {
         var parts = PART.matcher(text.toLowerCase(Locale.ROOT));
         var sum = new DurationValue(0, 0, 0);
         int end = 0;
@@ -70,12 +74,12 @@ public record DurationValue(int months, int days, long nanos) {
             end = parts.end();
         }
         if (end == 0 || end < text.length()) {
-            throw invalidDuration(all);
+            throw invalidDuration(literal);
         }
         return sum;
     }
 
-    private static DurationValue iso(String text, String all) {
+    private static DurationValue iso(String text, String literal) {
         var alternative = ISO_ALTERNATIVE.matcher(text);
         if (alternative.matches()) {
             var sum = new DurationValue(0, 0, 0);
@@ -94,7 +98,7 @@ public record DurationValue(int months, int days, long nanos) {
             sum = sum.plus(Long.parseLong(parts.group(1)), isMonths ? "mo" : unit);
         }
         if (text.isEmpty()) {
-            throw invalidDuration(all);
+            throw invalidDuration(literal);
         }
         return sum;
     }
@@ -114,23 +118,23 @@ public record DurationValue(int months, int days, long nanos) {
         };
     }
 
-    private DurationValue plusMonths(long count, int each) {
-        return new DurationValue(sum(months, count, each, "months"), days, nanos);
+    private DurationValue plusMonths(long count, int monthsPerUnit) {
+        return new DurationValue(sum(months, count, monthsPerUnit, "months"), days, nanos);
     }
 
-    private DurationValue plusDays(long count, int each) {
-        return new DurationValue(months, sum(days, count, each, "days"), nanos);
+    private DurationValue plusDays(long count, int daysPerUnit) {
+        return new DurationValue(months, sum(days, count, daysPerUnit, "days"), nanos);
     }
 
-    private static int sum(int before, long count, int each, String unit) {
+    private static int sum(int before, long count, int unitSize, String unit) {
         ValueChecks.check(
-                count <= (Integer.MAX_VALUE - before) / each,
+                count <= (Integer.MAX_VALUE - before) / unitSize,
                 "Invalid duration. The total number of " + unit + " must be less or equal to " + Integer.MAX_VALUE);
-        return before + (int) count * each;
+        return before + (int) count * unitSize;
     }
 
-    private DurationValue plusNanos(long count, long each) {
-        return new DurationValue(months, days, Math.addExact(nanos, Math.multiplyExact(count, each)));
+    private DurationValue plusNanos(long count, long nanosPerUnit) {
+        return new DurationValue(months, days, Math.addExact(nanos, Math.multiplyExact(count, nanosPerUnit)));
     }
 
     public Bytes toBytes() {
@@ -178,10 +182,10 @@ public record DurationValue(int months, int days, long nanos) {
         return text.toString();
     }
 
-    private static long append(StringBuilder text, long amount, long each, String unit) {
-        if (amount >= each) {
-            text.append(amount / each).append(unit);
+    private static long append(StringBuilder text, long amount, long unitSize, String unit) {
+        if (amount >= unitSize) {
+            text.append(amount / unitSize).append(unit);
         }
-        return amount % each;
+        return amount % unitSize;
     }
 }

@@ -55,22 +55,25 @@ public final class JsonValues {
             return "Cannot construct instance of `java.util.LinkedHashMap` (although at least one Creator exists): no"
                     + " String-argument constructor/factory method to deserialize from String value ('" + text + "')";
         }
-        var description = read instanceof List<?>
-                ? "Array value (token `JsonToken.START_ARRAY`)"
-                : read instanceof Boolean
-                        ? "Boolean value (token `JsonToken.VALUE_"
-                                + read.toString().toUpperCase(Locale.ROOT) + "`)"
-                        : read instanceof Double
-                                ? "Floating-point value (token `JsonToken.VALUE_NUMBER_FLOAT`)"
-                                : "Integer value (token `JsonToken.VALUE_NUMBER_INT`)";
         return "Cannot deserialize value of type `java.util.LinkedHashMap<java.lang.Object,java.lang.Object>` from "
-                + description;
+                + describeToken(read);
     }
 
-    private static String nameOf(String given) {
-        return given.startsWith("\"") && given.endsWith("\"") && given.length() > 1
-                ? given.substring(1, given.length() - 1)
-                : given.toLowerCase(Locale.ROOT);
+    private static String describeToken(Object read) {
+        if (read instanceof List<?>) {
+            return "Array value (token `JsonToken.START_ARRAY`)";
+        } else if (read instanceof Boolean) {
+            return "Boolean value (token `JsonToken.VALUE_" + read.toString().toUpperCase(Locale.ROOT) + "`)";
+        } else if (read instanceof Double) {
+            return "Floating-point value (token `JsonToken.VALUE_NUMBER_FLOAT`)";
+        }
+        return "Integer value (token `JsonToken.VALUE_NUMBER_INT`)";
+    }
+
+    private static String nameOf(String jsonKey) {
+        return jsonKey.startsWith("\"") && jsonKey.endsWith("\"") && jsonKey.length() > 1
+                ? jsonKey.substring(1, jsonKey.length() - 1)
+                : jsonKey.toLowerCase(Locale.ROOT);
     }
 
     /**
@@ -94,7 +97,7 @@ public final class JsonValues {
                     e);
         }
         try {
-            return read.map(given -> of(type, given, budget));
+            return read.map(parsed -> of(type, parsed, budget));
         } catch (InvalidValueException e) {
             throw new InvalidValueException("org.apache.cassandra.serializers.MarshalException: " + e.getMessage(), e);
         }
@@ -114,13 +117,13 @@ public final class JsonValues {
         if (CustomType.represented(type) instanceof SimpleType simple) {
             return simple(simple, json);
         }
-        var given = json instanceof String text ? inner(text) : json;
+        var parsed = json instanceof String text ? inner(text) : json;
         if (type instanceof ListType list) {
-            return Elements.toCollection(all(list.element(), elements(given, "a list"), "list"), 1);
+            return Elements.toCollection(all(list.element(), elements(parsed, "a list"), "list"), 1);
         } else if (type instanceof SetType set) {
-            return set.of(all(set.element(), elements(given, "a list (representing a set)"), "set"));
+            return set.of(all(set.element(), elements(parsed, "a list (representing a set)"), "set"));
         } else if (type instanceof VectorType vector) {
-            var elements = elements(given, "a list");
+            var elements = elements(parsed, "a list");
             check(
                     elements.size() == vector.dimension(),
                     "List had incorrect size: expected " + vector.dimension() + " but given " + elements.size() + ": "
@@ -128,15 +131,15 @@ public final class JsonValues {
             return vector.toValue(all(vector.element(), elements, "list"));
         } else if (type instanceof MapType map) {
             var parts = new ArrayList<Bytes>();
-            entries(given).forEach((key, value) -> {
+            entries(parsed).forEach((key, value) -> {
                 check(value != JsonReader.Null.INSTANCE, "Invalid null value in map");
                 parts.addAll(List.of(of(map.key(), key), of(map.value(), value)));
             });
             return map.of(parts);
         } else if (type instanceof UserType user) {
-            return user(user, entries(given));
+            return user(user, entries(parsed));
         }
-        return tuple((TupleType) type, elements(given, "a list representation of a tuple"));
+        return tuple((TupleType) type, elements(parsed, "a list representation of a tuple"));
     }
 
     /**
@@ -228,21 +231,21 @@ public final class JsonValues {
                 .toList();
     }
 
-    private Bytes tuple(TupleType type, List<?> given) {
+    private Bytes tuple(TupleType type, List<?> jsonFields) {
         int size = type.fields().size();
-        check(given.size() <= size, "Tuple contains extra items (expected " + size + "): " + given);
-        check(given.size() >= size, "Tuple is missing items (expected " + size + "): " + given);
+        check(jsonFields.size() <= size, "Tuple contains extra items (expected " + size + "): " + jsonFields);
+        check(jsonFields.size() >= size, "Tuple is missing items (expected " + size + "): " + jsonFields);
         var parts = new ArrayList<Optional<Bytes>>();
         for (int i = 0; i < size; i++) {
             var field = type.fields().get(i);
-            parts.add(JsonReader.optional(given.get(i)).map(value -> of(field, value)));
+            parts.add(JsonReader.optional(jsonFields.get(i)).map(value -> of(field, value)));
         }
         return Elements.toTuple(parts);
     }
 
-    private Bytes user(UserType type, Map<?, ?> given) {
+    private Bytes user(UserType type, Map<?, ?> jsonFields) {
         var fields = new TreeMap<String, Object>();
-        given.forEach((name, value) -> fields.put(nameOf(String.valueOf(name)), value));
+        jsonFields.forEach((name, value) -> fields.put(nameOf(String.valueOf(name)), value));
         for (var name : fields.keySet()) {
             check(type.indexOf(name) >= 0, "Unknown field '" + name + "' in value of user defined type " + type.name());
         }
@@ -274,47 +277,68 @@ public final class JsonValues {
 
     private String format(CqlType type, Bytes value) {
         if (CustomType.represented(type) instanceof SimpleType simple) {
-            var text = ValueText.print(simple, value);
-            return switch (simple) {
-                case BIGINT, BOOLEAN, COUNTER, DECIMAL, INT, SMALLINT, TINYINT, VARINT ->
-                    text.isEmpty() ? quoted("") : text;
-                case DOUBLE, FLOAT ->
-                    text.equals("NaN") || text.endsWith("Infinity") ? "null" : text.isEmpty() ? quoted("") : text;
-                case BLOB -> escaped(text.isEmpty() ? "0x" : text);
-                default -> escaped(text);
-            };
+            return formatSimple(simple, value);
         } else if (type instanceof MapType map) {
-            var parts = Elements.ofCollection(value, 2);
-            var entries = new ArrayList<String>();
-            for (int i = 0; i < parts.size(); i += 2) {
-                var key = text(map.key(), parts.get(i));
-                entries.add((key.startsWith("\"") ? key : escaped(key)) + ": " + text(map.value(), parts.get(i + 1)));
-            }
-            return "{" + String.join(", ", entries) + "}";
+            return formatMap(map, value);
         } else if (type instanceof UserType user) {
-            var fields = Elements.ofTuple(value);
-            var entries = new ArrayList<String>();
-            for (int i = 0; i < user.fields().size(); i++) {
-                var field = user.fields().get(i);
-                var given = i < fields.size() ? fields.get(i) : Optional.<Bytes>empty();
-                entries.add(name(field.name()) + ": "
-                        + given.map(bytes -> text(field.type(), bytes)).orElse("null"));
-            }
-            return "{" + String.join(", ", entries) + "}";
+            return formatUserType(user, value);
         } else if (type instanceof TupleType tuple) {
-            var fields = Elements.ofTuple(value);
-            var texts = new ArrayList<String>();
-            for (int i = 0; i < fields.size(); i++) {
-                var field = tuple.fields().get(i);
-                texts.add(fields.get(i).map(bytes -> text(field, bytes)).orElse("null"));
-            }
-            return "[" + String.join(", ", texts) + "]";
+            return formatTuple(tuple, value);
+        } else if (type instanceof VectorType vector) {
+            return formatArray(vector.element(), vector.elementsOf(value));
         }
-        var element = type instanceof ListType list
-                ? list.element()
-                : type instanceof SetType set ? set.element() : ((VectorType) type).element();
-        var elements = type instanceof VectorType vector ? vector.elementsOf(value) : Elements.ofCollection(value, 1);
-        return elements.stream().map(each -> text(element, each)).collect(Collectors.joining(", ", "[", "]"));
+        var element = type instanceof ListType list ? list.element() : ((SetType) type).element();
+        return formatArray(element, Elements.ofCollection(value, 1));
+    }
+
+    private String formatSimple(SimpleType type, Bytes value) {
+        var text = ValueText.print(type, value);
+        return switch (type) {
+            case BIGINT, BOOLEAN, COUNTER, DECIMAL, INT, SMALLINT, TINYINT, VARINT -> quotedIfEmpty(text);
+            case DOUBLE, FLOAT -> text.equals("NaN") || text.endsWith("Infinity") ? "null" : quotedIfEmpty(text);
+            case BLOB -> escaped(text.isEmpty() ? "0x" : text);
+            default -> escaped(text);
+        };
+    }
+
+    private static String quotedIfEmpty(String text) {
+        return text.isEmpty() ? quoted("") : text;
+    }
+
+    private String formatMap(MapType map, Bytes value) {
+        var parts = Elements.ofCollection(value, 2);
+        var entries = new ArrayList<String>();
+        for (int i = 0; i < parts.size(); i += 2) {
+            var key = text(map.key(), parts.get(i));
+            entries.add((key.startsWith("\"") ? key : escaped(key)) + ": " + text(map.value(), parts.get(i + 1)));
+        }
+        return "{" + String.join(", ", entries) + "}";
+    }
+
+    private String formatUserType(UserType user, Bytes value) {
+        var fields = Elements.ofTuple(value);
+        var entries = new ArrayList<String>();
+        for (int i = 0; i < user.fields().size(); i++) {
+            var field = user.fields().get(i);
+            var fieldValue = i < fields.size() ? fields.get(i) : Optional.<Bytes>empty();
+            entries.add(name(field.name()) + ": "
+                    + fieldValue.map(bytes -> text(field.type(), bytes)).orElse("null"));
+        }
+        return "{" + String.join(", ", entries) + "}";
+    }
+
+    private String formatTuple(TupleType tuple, Bytes value) {
+        var fields = Elements.ofTuple(value);
+        var texts = new ArrayList<String>();
+        for (int i = 0; i < fields.size(); i++) {
+            var field = tuple.fields().get(i);
+            texts.add(fields.get(i).map(bytes -> text(field, bytes)).orElse("null"));
+        }
+        return "[" + String.join(", ", texts) + "]";
+    }
+
+    private String formatArray(CqlType element, List<Bytes> elements) {
+        return elements.stream().map(bytes -> text(element, bytes)).collect(Collectors.joining(", ", "[", "]"));
     }
 
     /**

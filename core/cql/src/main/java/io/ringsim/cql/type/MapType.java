@@ -45,7 +45,7 @@ public record MapType(CqlType key, CqlType value, boolean isFrozen) implements C
             sorted.put(keysAndValues.get(i), keysAndValues.get(i + 1));
         }
         var parts = new ArrayList<Bytes>();
-        sorted.forEach((each, entryValue) -> parts.addAll(List.of(each, entryValue)));
+        sorted.forEach((entryKey, entryValue) -> parts.addAll(List.of(entryKey, entryValue)));
         return Elements.toCollection(parts, 2);
     }
 

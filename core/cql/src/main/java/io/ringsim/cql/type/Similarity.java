@@ -14,15 +14,15 @@ public enum Similarity {
 
     /** Returns the score of two serialized vectors of the same dimension. */
     public float score(Bytes left, Bytes right) {
-        var one = left.toBuffer().asFloatBuffer();
-        var other = right.toBuffer().asFloatBuffer();
+        var leftFloats = left.toBuffer().asFloatBuffer();
+        var rightFloats = right.toBuffer().asFloatBuffer();
         double dot = 0;
         double squares = 0;
         double leftNormSquared = 0;
         double rightNormSquared = 0;
-        while (one.hasRemaining()) {
-            double a = one.get();
-            double b = other.get();
+        while (leftFloats.hasRemaining()) {
+            double a = leftFloats.get();
+            double b = rightFloats.get();
             dot += a * b;
             squares += (a - b) * (a - b);
             leftNormSquared += a * a;

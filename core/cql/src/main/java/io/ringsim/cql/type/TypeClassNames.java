@@ -56,7 +56,7 @@ public final class TypeClassNames {
         if (parameters.size() != count) {
             throw error(text, "expected " + count + " type parameters");
         }
-        return parameters.stream().map(each -> parse(each).frozen()).toList();
+        return parameters.stream().map(parameter -> parse(parameter).frozen()).toList();
     }
 
     private static CqlType opaque(String name, Stream<String> parameters) {
@@ -83,7 +83,7 @@ public final class TypeClassNames {
         try {
             return TypeClassName.parse(text, MAX_DEPTH);
         } catch (IllegalArgumentException malformed) {
-            throw error(text, String.valueOf(malformed.getMessage()));
+            throw CqlError.syntax(errorMessage(text, String.valueOf(malformed.getMessage())), malformed);
         }
     }
 
@@ -92,7 +92,11 @@ public final class TypeClassNames {
     }
 
     private static CqlError error(String text, String reason) {
-        return CqlError.syntax("Error setting type " + text + ": " + reason);
+        return CqlError.syntax(errorMessage(text, reason));
+    }
+
+    private static String errorMessage(String text, String reason) {
+        return "Error setting type " + text + ": " + reason;
     }
 
     /** Returns the class name of a type, as Cassandra's {@code AbstractType#toString} does. */
@@ -104,10 +108,7 @@ public final class TypeClassNames {
         if (type instanceof CustomType custom) {
             return custom.className();
         } else if (type instanceof SimpleType) {
-            return PACKAGE
-                    + (type == SimpleType.COUNTER
-                            ? "CounterColumnType"
-                            : type.order().className());
+            return PACKAGE + simpleName(type);
         } else if (type instanceof VectorType vector) {
             return PACKAGE + "VectorType(" + of(vector.element(), isInFrozen) + " , " + vector.dimension() + ")";
         } else if (!isInFrozen && !type.isMultiCell()) {
@@ -120,10 +121,20 @@ public final class TypeClassNames {
                     Stream.concat(
                             Stream.of(user.keyspace(), Bytes.utf8(user.name()).toHex()), fields));
         }
-        var name = type instanceof ListType
-                ? "ListType"
-                : type instanceof SetType ? "SetType" : type instanceof MapType ? "MapType" : "TupleType";
-        return applied(name, type.parts().stream().map(part -> of(part, isInFrozen)));
+        return applied(containerName(type), type.parts().stream().map(part -> of(part, isInFrozen)));
+    }
+
+    private static String simpleName(CqlType type) {
+        return type == SimpleType.COUNTER ? "CounterColumnType" : type.order().className();
+    }
+
+    private static String containerName(CqlType type) {
+        if (type instanceof ListType) {
+            return "ListType";
+        } else if (type instanceof SetType) {
+            return "SetType";
+        }
+        return type instanceof MapType ? "MapType" : "TupleType";
     }
 
     private static String applied(String name, Stream<String> parameters) {

@@ -46,13 +46,13 @@ public record VectorType(CqlType element, int dimension) implements CqlType {
                 hasLengths || elements.stream().noneMatch(Bytes::isEmpty),
                 "An empty " + element + " is not supported inside vectors");
         var buffer = ByteBuffer.allocate(elements.stream()
-                .mapToInt(each -> each.size() + (hasLengths ? VariableInts.MAX_SIZE : 0))
+                .mapToInt(serialized -> serialized.size() + (hasLengths ? VariableInts.MAX_SIZE : 0))
                 .sum());
-        elements.forEach(each -> {
+        elements.forEach(serialized -> {
             if (hasLengths) {
-                VariableInts.write(buffer, each.size());
+                VariableInts.write(buffer, serialized.size());
             }
-            each.writeTo(buffer);
+            serialized.writeTo(buffer);
         });
         return Bytes.read(buffer.flip(), buffer.limit());
     }

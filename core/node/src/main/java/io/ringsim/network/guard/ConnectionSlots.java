@@ -62,9 +62,10 @@ public final class ConnectionSlots {
     }
 
     private synchronized List<Slot> removeAll() {
-        var all = byAddress.values().stream().flatMap(LinkedHashSet::stream).toList();
-        all.forEach(this::remove);
-        return all;
+        var connections =
+                byAddress.values().stream().flatMap(LinkedHashSet::stream).toList();
+        connections.forEach(this::remove);
+        return connections;
     }
 
     private synchronized Optional<Slot> insert(Slot slot) {

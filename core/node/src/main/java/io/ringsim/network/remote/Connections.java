@@ -47,9 +47,9 @@ final class Connections {
         if (!message.isReliable()) {
             return;
         }
-        var known = connections.get(new Name(message.from(), message.to(), message.channel()));
-        if (known != null && known.isOpen()) {
-            lose(known, reason);
+        var connection = connections.get(new Name(message.from(), message.to(), message.channel()));
+        if (connection != null && connection.isOpen()) {
+            lose(connection, reason);
         } else {
             var port = ports.get(new PortName(message.from(), message.channel()));
             if (port != null) {
@@ -138,11 +138,11 @@ final class Connections {
 
     private PeerConnection connection(NodeId local, NodeId remote, String channel, HostConnection hostConnection) {
         var name = new Name(local, remote, channel);
-        var known = connections.get(name);
-        if (known != null && known.hostConnection == hostConnection) {
-            return known;
+        var existing = connections.get(name);
+        if (existing != null && existing.hostConnection == hostConnection) {
+            return existing;
         }
-        leave(known);
+        leave(existing);
         var created = new PeerConnection(local, remote, channel, hostConnection);
         connections.put(name, created);
         return created;

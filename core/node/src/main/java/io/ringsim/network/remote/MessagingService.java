@@ -358,9 +358,9 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
     }
 
     private HostConnection connectionTo(Address host) {
-        var known = byHost.get(host);
-        if (known != null) {
-            return known;
+        var existing = byHost.get(host);
+        if (existing != null) {
+            return existing;
         }
         var line = begin(host);
         hello(line);

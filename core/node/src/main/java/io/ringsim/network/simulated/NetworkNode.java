@@ -82,8 +82,8 @@ final class NetworkNode {
         while (flows.size() <= channel.index()) {
             flows.add(new HashMap<>());
         }
-        var known = flows.get(channel.index()).get(to);
-        return known != null ? known : begin(new Flow(wire, this, to, channel));
+        var flow = flows.get(channel.index()).get(to);
+        return flow != null ? flow : begin(new Flow(wire, this, to, channel));
     }
 
     private Flow begin(Flow flow) {

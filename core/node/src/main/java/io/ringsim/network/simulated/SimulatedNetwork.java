@@ -376,8 +376,8 @@ public final class SimulatedNetwork implements Network {
     }
 
     NetworkNode networkNode(NodeId node) {
-        var known = byNode.get(node);
-        return known != null ? known : register(node);
+        var existing = byNode.get(node);
+        return existing != null ? existing : register(node);
     }
 
     private NetworkNode register(NodeId node) {

@@ -7,4 +7,8 @@ public final class MalformedException extends Exception {
     public MalformedException(String message) {
         super(message);
     }
+
+    public MalformedException(String message, Throwable cause) {
+        super(message, cause);
+    }
 }

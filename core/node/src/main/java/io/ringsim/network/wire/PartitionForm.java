@@ -32,7 +32,7 @@ record PartitionForm(Key key, Deletion deletion, Row staticRow, List<Row> rows, 
     static final class Serializer extends JsonSerializer<Partition> {
         @Override
         public void serialize(Partition partition, JsonGenerator out, SerializerProvider provider) throws IOException {
-            provider.findValueSerializer(PartitionForm.class).serialize(PartitionForm.of(partition), out, provider);
+            provider.findValueSerializer(PartitionForm.class).serialize(of(partition), out, provider);
         }
     }
 

@@ -103,7 +103,7 @@ record RecordShape(Constructor<?> constructor, List<Field> parts) {
         try {
             return constructor.newInstance(values);
         } catch (InvocationTargetException e) {
-            throw new UnreadableException("the constructor rejected the field values: " + e.getCause());
+            throw new UnreadableException("the constructor rejected the field values: " + e.getCause(), e);
         } catch (InstantiationException | IllegalAccessException impossible) {
             throw new IllegalStateException(impossible);
         }

@@ -107,7 +107,7 @@ final class ShapeDeserializer extends JsonDeserializer<Object> implements Resolv
         try {
             return written.newInstance(values);
         } catch (UnreadableException e) {
-            throw JsonMappingException.from(in, name() + ": " + e.getMessage());
+            throw JsonMappingException.from(in, name() + ": " + e.getMessage(), e);
         }
     }
 

@@ -13,6 +13,15 @@ public final class UnreadableException extends Exception {
         super(oneLine(message));
     }
 
+    /**
+     * Attaches the underlying failure as a suppressed exception. Failures are classified by their root cause, and a parser
+     * or constructor that rejects untrusted input must not count as a bug.
+     */
+    UnreadableException(String message, Throwable underlying) {
+        this(message);
+        addSuppressed(underlying);
+    }
+
     private static String oneLine(String text) {
         var line = text.replaceAll("\\s+", " ");
         return line.length() <= LENGTH_MAX ? line : line.substring(0, LENGTH_MAX) + "...";

@@ -1,7 +1,6 @@
 package io.ringsim.network.wire;
 
 import io.ringsim.data.Bytes;
-import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 
 /**
@@ -94,11 +93,10 @@ public final class Varint {
 
     /** Reads a fixed-width, big-endian long. */
     public static long getLong(ByteBuffer from) throws MalformedException {
-        try {
-            return from.getLong();
-        } catch (BufferUnderflowException cut) {
+        if (from.remaining() < Long.BYTES) {
             throw new MalformedException("truncated number");
         }
+        return from.getLong();
     }
 
     public static int getByte(ByteBuffer from) throws MalformedException {

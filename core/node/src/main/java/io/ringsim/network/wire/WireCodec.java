@@ -87,11 +87,11 @@ public final class WireCodec {
             value = READERS.computeIfAbsent(type, missing -> MAPPER.readerFor(missing))
                     .readValue(bytes);
         } catch (JsonProcessingException e) {
-            throw new UnreadableException(type.getSimpleName() + " is unreadable: " + e.getOriginalMessage());
+            throw new UnreadableException(type.getSimpleName() + " is unreadable: " + e.getOriginalMessage(), e);
         } catch (IOException
                 | RuntimeException
                         e) { // the input is untrusted, so any parser exception means bad input rather than a bug
-            throw new UnreadableException(type.getSimpleName() + " is unreadable: " + e);
+            throw new UnreadableException(type.getSimpleName() + " is unreadable: " + e, e);
         }
         if (value == null) {
             throw new UnreadableException(type.getSimpleName() + " is unreadable: it is null");

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -34,22 +35,9 @@ final class DecommissionPlanner {
         }
         var remaining = view.ringAfterAllLeft();
         if (!view.leaving().contains(node)) {
-            if (remaining.nodes().size() < 2) {
-                return new Refusal(
-                        Refusal.Kind.TOO_FEW_NODES,
-                        "no other normal nodes in the ring; decommission would be pointless");
-            }
-            for (var keyspace : keyspaces) {
-                var strategy = keyspace.replication();
-                if (!force && wouldBeUnderReplicated(remaining, strategy, node)) {
-                    return tooFew(remaining, keyspace, node);
-                }
-                if (!view.pendingRanges(strategy).rangesOf(node).isEmpty()) {
-                    return new Refusal(
-                            Refusal.Kind.CONCURRENT_CHANGE,
-                            "data is currently moving to " + node + " (keyspace " + keyspace.name()
-                                    + "); unable to leave the ring");
-                }
+            var refusal = refusalToLeave(view, remaining, keyspaces, node, force);
+            if (refusal.isPresent()) {
+                return refusal.get();
             }
         }
         var transfers = new ArrayList<Transfer>();
@@ -59,6 +47,28 @@ final class DecommissionPlanner {
             }
         }
         return new RangeMovement(node, transfers, List.of(), List.of()).withDownReceiverWarnings(alive);
+    }
+
+    /** Returns why a node may not start to leave, or empty if it may. */
+    private static Optional<MovementPlan> refusalToLeave(
+            RingView view, TokenRing remaining, List<Keyspace> keyspaces, NodeId node, boolean force) {
+        if (remaining.nodes().size() < 2) {
+            return Optional.of(new Refusal(
+                    Refusal.Kind.TOO_FEW_NODES, "no other normal nodes in the ring; decommission would be pointless"));
+        }
+        for (var keyspace : keyspaces) {
+            var strategy = keyspace.replication();
+            if (!force && wouldBeUnderReplicated(remaining, strategy, node)) {
+                return Optional.of(tooFew(remaining, keyspace, node));
+            }
+            if (!view.pendingRanges(strategy).rangesOf(node).isEmpty()) {
+                return Optional.of(new Refusal(
+                        Refusal.Kind.CONCURRENT_CHANGE,
+                        "data is currently moving to " + node + " (keyspace " + keyspace.name()
+                                + "); unable to leave the ring"));
+            }
+        }
+        return Optional.empty();
     }
 
     static MovementPlan remove(RingView view, List<Keyspace> keyspaces, NodeId dead, SourceChoice choice) {

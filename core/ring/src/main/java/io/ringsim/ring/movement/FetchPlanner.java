@@ -43,16 +43,12 @@ record FetchPlanner(
                         "Failed to find endpoints to fetch " + range + " of keyspace " + keyspace.name()
                                 + ": no member of the ring holds it");
             }
-            var losing = new ArrayList<NodeId>();
-            if (strict && choice.rules().findsDisplacedReplica(replicas.size(), factor())) {
-                losing.addAll(replicas);
-                losing.removeAll(strategy().replicas(after, range.right()));
-                if (losing.size() > 1) {
-                    return multipleLosingReplicas(range, losing);
-                }
-                if (losing.stream().anyMatch(source -> !isSource(source))) {
-                    return strictSourceDown(range, losing.get(0));
-                }
+            var losing = strictSources(range, replicas);
+            if (losing.size() > 1) {
+                return multipleLosingReplicas(range, losing);
+            }
+            if (losing.stream().anyMatch(source -> !isSource(source))) {
+                return strictSourceDown(range, losing.get(0));
             }
             var sources = losing.isEmpty() ? nearestOf(replicas) : losing;
             if (sources.isEmpty() && (factor() > 1 || strict)) {
@@ -65,6 +61,16 @@ record FetchPlanner(
             }
         }
         return movement(candidates, without);
+    }
+
+    /** Returns the replicas that lose the range, or an empty list if consistent range movement does not apply. */
+    private List<NodeId> strictSources(TokenRange range, List<NodeId> replicas) {
+        var losing = new ArrayList<NodeId>();
+        if (strict && choice.rules().findsDisplacedReplica(replicas.size(), factor())) {
+            losing.addAll(replicas);
+            losing.removeAll(strategy().replicas(after, range.right()));
+        }
+        return losing;
     }
 
     private RangeMovement movement(Map<TokenRange, List<NodeId>> candidates, List<TokenRange> without) {

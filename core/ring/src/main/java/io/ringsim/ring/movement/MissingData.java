@@ -41,8 +41,8 @@ public record MissingData(NodeId replica, String keyspace, List<TokenRange> rang
         var named =
                 ranges.stream().limit(RANGES_NAMED).map(TokenRange::toString).collect(Collectors.joining(", "));
         int others = ranges.size() - RANGES_NAMED;
-        return replica + " is missing " + named
-                + (others > 0 ? " and " + others + (others == 1 ? " more range" : " more ranges") : "")
-                + " of keyspace " + keyspace + ": " + reason;
+        var suffix = others == 1 ? " more range" : " more ranges";
+        return replica + " is missing " + named + (others > 0 ? " and " + others + suffix : "") + " of keyspace "
+                + keyspace + ": " + reason;
     }
 }

@@ -76,17 +76,17 @@ public record ProgressBarrier(SortedSet<NodeId> required, SortedSet<NodeId> ifUp
 
     /** Returns a copy that also requires both ends of each transfer. */
     public ProgressBarrier requiring(List<Transfer> transfers) {
-        var all = new TreeSet<>(required);
-        transfers.forEach(transfer -> all.addAll(List.of(transfer.from(), transfer.to())));
-        return new ProgressBarrier(all, ifUp, groups);
+        var requiredNodes = new TreeSet<>(required);
+        transfers.forEach(transfer -> requiredNodes.addAll(List.of(transfer.from(), transfer.to())));
+        return new ProgressBarrier(requiredNodes, ifUp, groups);
     }
 
     /** Returns all nodes whose confirmation can count. */
     public SortedSet<NodeId> nodes() {
-        var all = new TreeSet<>(required);
-        all.addAll(ifUp);
-        groups.forEach(group -> all.addAll(group.replicas()));
-        return all;
+        var nodes = new TreeSet<>(required);
+        nodes.addAll(ifUp);
+        groups.forEach(group -> nodes.addAll(group.replicas()));
+        return nodes;
     }
 
     /** Returns the nodes that the barrier waits for. It is passed when there are none. */

@@ -46,7 +46,7 @@ public record RangeMovement(
             List<Token> tokens,
             SourceChoice choice) {
         return SystemKeyspaceChecks.fetch(
-                keyspaces, choice, some -> BootstrapPlanner.bootstrap(view, some, node, location, tokens, choice));
+                keyspaces, choice, subset -> BootstrapPlanner.bootstrap(view, subset, node, location, tokens, choice));
     }
 
     /**
@@ -58,7 +58,7 @@ public record RangeMovement(
     public static MovementPlan replace(
             RingView view, List<Keyspace> keyspaces, NodeId dead, NodeId node, Location location, SourceChoice choice) {
         return SystemKeyspaceChecks.fetch(
-                keyspaces, choice, some -> BootstrapPlanner.replace(view, some, dead, node, location, choice));
+                keyspaces, choice, subset -> BootstrapPlanner.replace(view, subset, dead, node, location, choice));
     }
 
     /** {@return how a replacement at the location would change the replicas of ranges; empty if it only takes the member's place} */
@@ -94,7 +94,7 @@ public record RangeMovement(
         return SystemKeyspaceChecks.send(
                 keyspaces,
                 choice,
-                some -> DecommissionPlanner.decommission(view, some, node, unchecked, choice.alive()));
+                subset -> DecommissionPlanner.decommission(view, subset, node, unchecked, choice.alive()));
     }
 
     /**
@@ -104,27 +104,27 @@ public record RangeMovement(
      */
     public static MovementPlan remove(RingView view, List<Keyspace> keyspaces, NodeId dead, SourceChoice choice) {
         return SystemKeyspaceChecks.fetch(
-                keyspaces, choice, some -> DecommissionPlanner.remove(view, some, dead, choice));
+                keyspaces, choice, subset -> DecommissionPlanner.remove(view, subset, dead, choice));
     }
 
     /** Plans the move of a single-token member to another token. */
     public static MovementPlan move(
             RingView view, List<Keyspace> keyspaces, NodeId node, Token token, SourceChoice choice) {
         return SystemKeyspaceChecks.fetch(
-                keyspaces, choice, some -> TokenMovePlanner.plan(view, some, node, token, choice));
+                keyspaces, choice, subset -> TokenMovePlanner.plan(view, subset, node, token, choice));
     }
 
     /** Plans a rebuild, in which a member fetches all of its ranges again. */
     public static MovementPlan rebuild(RingView view, List<Keyspace> keyspaces, NodeId node, SourceChoice choice) {
         return SystemKeyspaceChecks.fetch(
-                keyspaces, choice, some -> RebuildPlanner.fromAnywhere(view, some, node, choice));
+                keyspaces, choice, subset -> RebuildPlanner.fromAnywhere(view, subset, node, choice));
     }
 
     /** Plans a rebuild from the nodes of one datacenter. */
     public static MovementPlan rebuild(
             RingView view, List<Keyspace> keyspaces, NodeId node, String fromDatacenter, SourceChoice choice) {
         return SystemKeyspaceChecks.rebuild(
-                keyspaces, choice, some -> RebuildPlanner.from(view, some, node, fromDatacenter, choice));
+                keyspaces, choice, subset -> RebuildPlanner.from(view, subset, node, fromDatacenter, choice));
     }
 
     /**
@@ -152,33 +152,34 @@ public record RangeMovement(
             return List.of();
         }
         var after = change.apply(now);
-        var all = new ArrayList<MissingData>();
+        var unplanned = new ArrayList<MissingData>();
         for (var keyspace : keyspaces) {
             for (var replica : after.nodes()) {
-                var known = new ArrayList<>(keyspace.replication().rangesOf(now, replica));
-                known.addAll(plannedFor(replica, keyspace.name()));
+                var coveredRanges = new ArrayList<>(keyspace.replication().rangesOf(now, replica));
+                coveredRanges.addAll(plannedFor(replica, keyspace.name()));
                 var rest = keyspace.replication().rangesOf(after, replica).stream()
-                        .flatMap(range -> range.subtract(known).stream())
+                        .flatMap(range -> range.subtract(coveredRanges).stream())
                         .toList();
                 if (!rest.isEmpty()) {
-                    all.add(new MissingData(replica, keyspace.name(), rest, "a concurrent operation changed the ring"));
+                    unplanned.add(
+                            new MissingData(replica, keyspace.name(), rest, "a concurrent operation changed the ring"));
                 }
             }
         }
-        return all;
+        return unplanned;
     }
 
     /** Returns the ranges that the plan either sends to the node or already reports as missing. */
     private List<TokenRange> plannedFor(NodeId replica, String keyspace) {
         return Stream.concat(
                         transfers.stream()
-                                .filter(each -> each.to().equals(replica)
-                                        && each.keyspace().equals(keyspace))
+                                .filter(transfer -> transfer.to().equals(replica)
+                                        && transfer.keyspace().equals(keyspace))
                                 .map(Transfer::range),
                         missing.stream()
-                                .filter(each -> each.replica().equals(replica)
-                                        && each.keyspace().equals(keyspace))
-                                .flatMap(each -> each.ranges().stream()))
+                                .filter(gap -> gap.replica().equals(replica)
+                                        && gap.keyspace().equals(keyspace))
+                                .flatMap(gap -> gap.ranges().stream()))
                 .toList();
     }
 
@@ -189,9 +190,9 @@ public record RangeMovement(
                 .map(Transfer::to)
                 .filter(alive.negate())
                 .forEach(receiver -> down.merge(receiver, 1, Integer::sum));
-        var all = new ArrayList<>(warnings);
-        down.forEach((receiver, ranges) -> all.add(new MovementWarning.DownReceiver(receiver, ranges)));
-        return new RangeMovement(node, transfers, missing, all);
+        var allWarnings = new ArrayList<>(warnings);
+        down.forEach((receiver, ranges) -> allWarnings.add(new MovementWarning.DownReceiver(receiver, ranges)));
+        return new RangeMovement(node, transfers, missing, allWarnings);
     }
 
     /** Combines the plans of all keyspaces, or returns the first rejection among them. */

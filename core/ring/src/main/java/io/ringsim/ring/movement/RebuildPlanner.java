@@ -16,10 +16,10 @@ final class RebuildPlanner {
 
     static MovementPlan from(
             RingView view, List<Keyspace> keyspaces, NodeId node, String datacenter, SourceChoice choice) {
-        var known = view.ring().datacenters();
-        if (!known.contains(datacenter)) {
+        var datacenters = view.ring().datacenters();
+        if (!datacenters.contains(datacenter)) {
             return Refusal.invalid("Provided datacenter '" + datacenter + "' is not a valid datacenter, available"
-                    + " datacenters are: " + String.join(",", known));
+                    + " datacenters are: " + String.join(",", datacenters));
         }
         return plan(
                 view,

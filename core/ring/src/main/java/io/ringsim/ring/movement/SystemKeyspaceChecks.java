@@ -78,12 +78,12 @@ final class SystemKeyspaceChecks {
                 : plan;
     }
 
-    private static RangeMovement withWarnings(RangeMovement movement, List<? extends MovementWarning> more) {
+    private static RangeMovement withWarnings(RangeMovement movement, List<? extends MovementWarning> warnings) {
         return new RangeMovement(
                 movement.node(),
                 movement.transfers(),
                 movement.missing(),
-                Stream.concat(movement.warnings().stream(), more.stream())
+                Stream.concat(movement.warnings().stream(), warnings.stream())
                         .distinct()
                         .toList());
     }

@@ -52,8 +52,10 @@ final class TokenMovePlanner {
         var plans = keyspaces.stream()
                 .map(keyspace -> plan(view, keyspace, node, token, choice))
                 .toList();
-        var all = RangeMovement.combine(node, plans);
-        return all instanceof RangeMovement movement ? movement.withDownReceiverWarnings(choice.alive()) : all;
+        var combined = RangeMovement.combine(node, plans);
+        return combined instanceof RangeMovement movement
+                ? movement.withDownReceiverWarnings(choice.alive())
+                : combined;
     }
 
     private static MovementPlan plan(RingView view, Keyspace keyspace, NodeId node, Token token, SourceChoice choice) {

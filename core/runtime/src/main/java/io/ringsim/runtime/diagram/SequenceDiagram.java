@@ -133,9 +133,10 @@ public record SequenceDiagram(String title, List<String> participants, List<Row>
                 .anyMatch(row -> row.from().equals(row.to()) && !row.isBox() && row.style() != Style.SECTION);
         boolean isWide = rows.stream().anyMatch(row -> !row.details().isEmpty());
         var columns = isWide ? new Columns(LEFT + BOX / 2, WIDE_COLUMN) : new Columns(LEFT + COLUMN / 2, COLUMN);
+        int loopColumns = hasLoops ? 1 : 0;
         int width = isWide
                 ? columns.first() + WIDE_COLUMN * Math.max(1, participants.size() - 1) + BOX / 2 + 12
-                : LEFT + COLUMN * (Math.max(1, participants.size()) + (hasLoops ? 1 : 0));
+                : LEFT + COLUMN * (Math.max(1, participants.size()) + loopColumns);
         int height = TOP
                 + ROW * (rows.size() + 1)
                 + rows.stream().mapToInt(Row::extraHeight).sum();

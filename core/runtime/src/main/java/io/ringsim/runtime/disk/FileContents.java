@@ -139,13 +139,13 @@ public final class FileContents {
 
     /** Returns whether both files currently have the same bytes. */
     public boolean hasSameBytes(FileContents other) {
-        var own = ByteBuffer.allocate(PAGE);
-        var others = ByteBuffer.allocate(PAGE);
+        var page = ByteBuffer.allocate(PAGE);
+        var otherPage = ByteBuffer.allocate(PAGE);
         boolean isSame = size == other.size;
         for (long at = 0; at < size && isSame; at += PAGE) {
-            read(at, PAGE, own.clear());
-            other.read(at, PAGE, others.clear());
-            isSame = own.flip().equals(others.flip());
+            read(at, PAGE, page.clear());
+            other.read(at, PAGE, otherPage.clear());
+            isSame = page.flip().equals(otherPage.flip());
         }
         return isSame;
     }

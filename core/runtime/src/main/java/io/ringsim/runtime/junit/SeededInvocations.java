@@ -74,7 +74,8 @@ final class SeededInvocations implements TestTemplateInvocationContextProvider {
         for (var phase : List.of(BeforeEach.class, AfterEach.class)) {
             callers.addAll(AnnotationSupport.findAnnotatedMethods(type, phase, HierarchyTraversalMode.TOP_DOWN));
         }
-        return callers.stream().anyMatch(one -> List.of(one.getParameterTypes()).contains(Recorder.class));
+        return callers.stream()
+                .anyMatch(caller -> List.of(caller.getParameterTypes()).contains(Recorder.class));
     }
 
     private static void requireSequential(ExtensionContext context) {

@@ -85,7 +85,10 @@ final class SeededRun
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
         var type = parameter.getParameter().getType();
-        return type == Simulation.class ? run.simulation() : type == Recorder.class ? run.recorder() : run.settings();
+        if (type == Simulation.class) {
+            return run.simulation();
+        }
+        return type == Recorder.class ? run.recorder() : run.settings();
     }
 
     @Override

@@ -47,10 +47,11 @@ public final class SeededTests {
         boolean isAssertion = thrown instanceof AssertionError;
         var message = (isAssertion ? thrown.getMessage() : thrown) + "\n\n" + text;
         var cause = isAssertion ? thrown.getCause() : thrown;
-        var withDetails =
-                thrown instanceof AssertionFailedError known && known.isExpectedDefined() && known.isActualDefined()
-                        ? new AssertionFailedError(message, known.getExpected(), known.getActual(), cause)
-                        : new AssertionFailedError(message, cause);
+        var withDetails = thrown instanceof AssertionFailedError assertion
+                        && assertion.isExpectedDefined()
+                        && assertion.isActualDefined()
+                ? new AssertionFailedError(message, assertion.getExpected(), assertion.getActual(), cause)
+                : new AssertionFailedError(message, cause);
         withDetails.setStackTrace(thrown.getStackTrace());
         return withDetails;
     }

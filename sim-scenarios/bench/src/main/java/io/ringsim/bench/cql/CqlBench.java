@@ -94,13 +94,15 @@ public record CqlBench(TimeBudget budget) implements Bench {
     }
 
     private List<BenchResult> rounds(String name, Supplier<CqlLoad.Measured> round) {
-        var all = budget.repeat(0, ROUNDS, any -> round.get());
+        var measurements = budget.repeat(0, ROUNDS, any -> round.get());
         Function<Function<CqlLoad.Measured, Double>, Percentiles<Double>> percentiles =
-                metric -> new Percentiles<>(all.stream().map(metric).toList());
+                metric -> new Percentiles<>(measurements.stream().map(metric).toList());
         return List.of(
                 BenchResult.withoutBaseline(name, "rows/s", percentiles.apply(CqlLoad.Measured::perSecond)),
-                BenchResult.withoutBaseline(name + "/p50", "ms", percentiles.apply(each -> each.quantileMillis(0.5))),
-                BenchResult.withoutBaseline(name + "/p99", "ms", percentiles.apply(each -> each.quantileMillis(0.99))));
+                BenchResult.withoutBaseline(
+                        name + "/p50", "ms", percentiles.apply(measurement -> measurement.quantileMillis(0.5))),
+                BenchResult.withoutBaseline(
+                        name + "/p99", "ms", percentiles.apply(measurement -> measurement.quantileMillis(0.99))));
     }
 
     /** Measures the time from starting three nodes in a warm JVM to the driver's first query result. */

@@ -125,11 +125,11 @@ final class CqlLoad implements AutoCloseable {
             });
         }
         permits.acquireUninterruptibly(inFlight);
-        long all = System.nanoTime() - start;
+        long elapsedNanos = System.nanoTime() - start;
         if (failure.get() != null) {
             throw new IllegalStateException("a request failed", failure.get());
         }
-        return new Measured(Arrays.stream(nanos).sorted().boxed().toList(), all);
+        return new Measured(Arrays.stream(nanos).sorted().boxed().toList(), elapsedNanos);
     }
 
     @Override

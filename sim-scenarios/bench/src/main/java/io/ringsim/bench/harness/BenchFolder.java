@@ -35,9 +35,9 @@ public record BenchFolder(Path path) implements AutoCloseable {
         }
 
         private static void delete(Path folder) {
-            try (var all = Files.walk(folder)) {
-                for (var each : all.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.deleteIfExists(each);
+            try (var paths = Files.walk(folder)) {
+                for (var path : paths.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.deleteIfExists(path);
                 }
             } catch (IOException failed) {
                 throw new UncheckedIOException(failed);
@@ -65,9 +65,9 @@ public record BenchFolder(Path path) implements AutoCloseable {
     /** Truncates all files to free their disk space. */
     @Override
     public void close() {
-        try (var all = Files.walk(path)) {
-            for (var each : all.filter(Files::isRegularFile).toList()) {
-                FileChannel.open(each, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)
+        try (var paths = Files.walk(path)) {
+            for (var file : paths.filter(Files::isRegularFile).toList()) {
+                FileChannel.open(file, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)
                         .close();
             }
         } catch (IOException failed) {

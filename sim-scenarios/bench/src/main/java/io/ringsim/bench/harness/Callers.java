@@ -32,8 +32,8 @@ public record Callers(int threads, int calls) {
                     return null;
                 }));
             }
-            for (var each : running) {
-                each.get();
+            for (var future : running) {
+                future.get();
             }
         } catch (ExecutionException | InterruptedException failed) {
             throw new IllegalStateException(failed);

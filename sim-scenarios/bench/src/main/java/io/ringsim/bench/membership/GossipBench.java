@@ -63,9 +63,9 @@ public final class GossipBench implements Bench {
 
     @Override
     public Optional<Bench> full() {
-        var all = new ArrayList<>(SMALL);
-        all.add(LARGE);
-        return Optional.of(new GossipBench(all));
+        var ringSizes = new ArrayList<>(SMALL);
+        ringSizes.add(LARGE);
+        return Optional.of(new GossipBench(ringSizes));
     }
 
     @Override

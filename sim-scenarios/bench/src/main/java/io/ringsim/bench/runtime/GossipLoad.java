@@ -110,9 +110,9 @@ record GossipLoad(int actors, int seconds) {
                 ping.from().tell(Ack.INSTANCE);
             } else if (command == Tick.INSTANCE) {
                 random.pick(peers).tell(new Ping(self));
-            } else if (command instanceof Peers known) {
-                peers = known.refs();
-                random = known.random();
+            } else if (command instanceof Peers update) {
+                peers = update.refs();
+                random = update.random();
                 var phase = Duration.ofNanos(random.nextLong(SECOND));
                 timers.startTimerWithFixedDelay(Tick.INSTANCE, Tick.INSTANCE, phase, Duration.ofSeconds(1));
             }

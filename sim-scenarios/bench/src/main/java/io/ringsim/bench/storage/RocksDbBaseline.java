@@ -95,8 +95,8 @@ final class RocksDbBaseline implements AutoCloseable {
 
     @Override
     public void close() {
-        for (var each : owned) {
-            closeOne(each);
+        for (var resource : owned) {
+            closeOne(resource);
         }
         folder.close();
     }

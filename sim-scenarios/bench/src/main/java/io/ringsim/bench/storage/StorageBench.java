@@ -48,12 +48,12 @@ public record StorageBench(TimeBudget budget) implements Bench {
         }
         progress.accept("durable puts by 1 caller, against plain file writes");
         var alone = new PutCase(SampleRows.of(BenchScale.of(500, 10), 1), 1, true);
-        var each = measure(alone.ours(), alone.bare());
+        var measured = measure(alone.ours(), alone.bare());
         results.add(new BenchResult(
                 "put-durable-1/bare",
                 "rows/s",
-                each.ours(),
-                each.reference(),
+                measured.ours(),
+                measured.reference(),
                 "a bare write and fdatasync per row",
                 true,
                 BenchResult.By.BEST));

@@ -54,7 +54,7 @@ final class BareStream {
         var buffer = ByteBuffer.allocateDirect(BUFFER);
         var word = ByteBuffer.allocate(Long.BYTES);
         var ending = CompletableFuture.completedFuture(true);
-        long all = 0;
+        long totalBytes = 0;
         for (int i = 0; i < files; i++) {
             fill(socket, word.clear());
             long size = word.flip().getLong();
@@ -63,11 +63,11 @@ final class BareStream {
             var forcing = receive(socket, file, size, buffer, executor);
             ending.join();
             ending = forcing.thenApplyAsync(done -> end(file), executor);
-            all += size;
+            totalBytes += size;
         }
         ending.join();
         write(socket, word.clear().put((byte) 1).flip());
-        return all;
+        return totalBytes;
     }
 
     private static CompletableFuture<Boolean> receive(

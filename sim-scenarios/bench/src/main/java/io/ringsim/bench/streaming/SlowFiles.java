@@ -74,7 +74,7 @@ final class SlowFiles extends FileSystemProvider {
     /** Wraps a real path in a path of this provider. */
     Path slow(Path real) {
         return (Path) Proxy.newProxyInstance(
-                SlowFiles.class.getClassLoader(), new Class<?>[] {SlowPath.class}, (self, method, given) -> {
+                SlowFiles.class.getClassLoader(), new Class<?>[] {SlowPath.class}, (self, method, arguments) -> {
                     if (method.getName().equals("real")) {
                         return real;
                     }
@@ -82,7 +82,7 @@ final class SlowFiles extends FileSystemProvider {
                         return system;
                     }
                     try {
-                        var result = method.invoke(real, real(given));
+                        var result = method.invoke(real, real(arguments));
                         return result instanceof Path path ? slow(path) : result;
                     } catch (InvocationTargetException failed) {
                         throw failed.getCause();
@@ -90,8 +90,8 @@ final class SlowFiles extends FileSystemProvider {
                 });
     }
 
-    private static Object[] real(Object @Nullable [] given) {
-        var arguments = given == null ? new Object[0] : given.clone();
+    private static Object[] real(Object @Nullable [] proxiedArguments) {
+        var arguments = proxiedArguments == null ? new Object[0] : proxiedArguments.clone();
         for (int i = 0; i < arguments.length; i++) {
             arguments[i] = arguments[i] instanceof SlowPath slow ? slow.real() : arguments[i];
         }

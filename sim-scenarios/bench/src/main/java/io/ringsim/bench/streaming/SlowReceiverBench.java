@@ -176,10 +176,12 @@ public final class SlowReceiverBench implements Bench {
         }
 
         private void sample() {
-            long all = sent.values().stream().mapToLong(Long::longValue).sum();
+            long sentBytes = sent.values().stream().mapToLong(Long::longValue).sum();
             long written = receiver.writtenBy(SLOW);
             samples.add(new Sample(
-                    PeerProcess.ownHeapBytes() / MIB, receiver.heapBytes() / MIB, Math.max(0, all - written) / MIB));
+                    PeerProcess.ownHeapBytes() / MIB,
+                    receiver.heapBytes() / MIB,
+                    Math.max(0, sentBytes - written) / MIB));
         }
 
         /**
@@ -196,8 +198,8 @@ public final class SlowReceiverBench implements Bench {
         }
 
         private int left() {
-            try (var all = Files.walk(directory)) {
-                int files = (int) all.map(path -> String.valueOf(path.getFileName()))
+            try (var paths = Files.walk(directory)) {
+                int files = (int) paths.map(path -> String.valueOf(path.getFileName()))
                         .filter(name -> name.endsWith(".tmp") || name.endsWith(".db"))
                         .count();
                 return host.open(sender) + (int) receiver.openAt(SLOW) + files;

@@ -78,8 +78,8 @@ final class StreamedData {
 
     /** Returns the {@code Data.db} files below a node's directory. */
     static List<Path> files(Path directory) {
-        try (var all = Files.walk(directory)) {
-            return all.filter(path -> path.toString().endsWith("Data.db"))
+        try (var paths = Files.walk(directory)) {
+            return paths.filter(path -> path.toString().endsWith("Data.db"))
                     .sorted()
                     .toList();
         } catch (IOException failed) {

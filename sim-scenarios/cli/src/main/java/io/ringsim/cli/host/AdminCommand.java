@@ -184,31 +184,42 @@ public final class AdminCommand implements Callable<Integer> {
     public Integer call() {
         HostAdminClient.requireTextOrJson(output.format());
         var response = trust.client(live).operate(operation, query(), token());
-        var last = "";
-        for (Iterator<String> each = response.body().iterator(); each.hasNext(); ) {
-            last = each.next();
-            if (response.statusCode() < FIRST_ERROR_STATUS) {
-                var event = parse(last);
-                if (event.hasNonNull("step")) {
-                    shell.printErr(event.path("node").asText() + ": "
-                            + event.path("step").asText());
-                }
+        int status = response.statusCode();
+        boolean isError = status >= FIRST_ERROR_STATUS;
+        var lastLine = "";
+        for (Iterator<String> lines = response.body().iterator(); lines.hasNext(); ) {
+            lastLine = lines.next();
+            if (!isError) {
+                printProgress(parse(lastLine));
             }
         }
-        if (response.statusCode() >= FIRST_ERROR_STATUS) {
-            shell.printErr(live + ": " + last);
-            boolean isBadInput = response.statusCode() == HttpURLConnection.HTTP_BAD_REQUEST
-                    || response.statusCode() == HttpURLConnection.HTTP_NOT_FOUND;
-            return isBadInput ? ExitCode.BAD_INPUT : ExitCode.FAILED;
+        return isError ? reportError(status, lastLine) : reportOutcome(lastLine);
+    }
+
+    private void printProgress(JsonNode event) {
+        if (event.hasNonNull("step")) {
+            shell.printErr(
+                    event.path("node").asText() + ": " + event.path("step").asText());
         }
-        var result = parse(last);
+    }
+
+    /** Prints the host's error message, and returns the exit code. */
+    private int reportError(int status, String message) {
+        shell.printErr(live + ": " + message);
+        boolean isBadInput = status == HttpURLConnection.HTTP_BAD_REQUEST || status == HttpURLConnection.HTTP_NOT_FOUND;
+        return isBadInput ? ExitCode.BAD_INPUT : ExitCode.FAILED;
+    }
+
+    /** Prints the outcome in the last line of the response, and returns the exit code. */
+    private int reportOutcome(String lastLine) {
+        var result = parse(lastLine);
         var outcome = result.path("outcome").asText("ended without an outcome");
         var reason = result.path("reason").asText();
         var summary = operation + " " + outcome + (reason.isEmpty() ? "" : ": " + reason);
         boolean isCompleted = outcome.equals("completed");
         var text = result.has("outcome") ? AdminResults.text(result) : "";
         if (output.format() == Format.JSON) {
-            shell.out().println(last);
+            shell.out().println(lastLine);
         } else {
             shell.out().print(isCompleted && text.isEmpty() ? summary + "\n" : text);
         }
@@ -250,43 +261,51 @@ public final class AdminCommand implements Callable<Integer> {
     }
 
     private String query() {
-        var form = RequestForms.named(operation);
-
-        var test = TestOperation.named(operation);
         var parameters = AdminParameters.byOperation();
         var accepted = parameters.get(operation);
         if (accepted == null) {
             throw BadInputException.in(
                     "OPERATION", "unknown operation " + operation, Suggestion.remedy(operation, parameters.keySet()));
         }
+        checkNodeArguments();
+        var query = new StringJoiner("&", "?", "");
+        for (var name :
+                parameters.values().stream().flatMap(Set::stream).distinct().toList()) {
+            Object optionValue = spec.commandLine().getParseResult().matchedOptionValue(option(name), null);
+            var value = name.equals("node") && !dead.isEmpty() ? dead : optionValue;
+            if (value == null) {
+                continue;
+            }
+            if (!accepted.contains(name)) {
+                var options = accepted.stream().map(AdminCommand::option).toList();
+                throw BadInputException.in(
+                        option(name), operation + " does not have this option", AdminParameters.remedy(options));
+            }
+            query.add(name + "=" + HostAdminClient.encoded(value.toString()));
+        }
+        return query.toString();
+    }
+
+    private void checkNodeArguments() {
         if (!dead.isEmpty() && !node.isEmpty()) {
             throw BadInputException.in("--node", "the node " + dead + " is already given", "specify only one of them");
         }
 
         boolean isHostWide = HOST_OPERATIONS.contains(operation) || (operation.equals("remove") && force);
         // Whether a test operation needs a node depends on the kind of host, so the host checks it.
-        if (dead.isEmpty() && node.isEmpty() && !isHostWide && test.isEmpty()) {
-            throw form.filter(RequestForm::isRunByAnotherNode).isPresent()
+        if (dead.isEmpty()
+                && node.isEmpty()
+                && !isHostWide
+                && TestOperation.named(operation).isEmpty()) {
+            throw RequestForms.named(operation)
+                            .filter(RequestForm::isRunByAnotherNode)
+                            .isPresent()
                     ? BadInputException.in(
                             "NODE",
                             "no node was given",
                             "specify the dead node to " + operation + ", for example host2-1")
                     : BadInputException.in("--node", "no node was given", "specify the node to " + operation);
         }
-        var query = new StringJoiner("&", "?", "");
-        for (var name :
-                parameters.values().stream().flatMap(Set::stream).distinct().toList()) {
-            Object given = spec.commandLine().getParseResult().matchedOptionValue(option(name), null);
-            var value = name.equals("node") && !dead.isEmpty() ? dead : given;
-            if (value != null && !accepted.contains(name)) {
-                var options = accepted.stream().map(AdminCommand::option).toList();
-                throw BadInputException.in(
-                        option(name), operation + " does not have this option", AdminParameters.remedy(options));
-            } else if (value != null) {
-                query.add(name + "=" + HostAdminClient.encoded(value.toString()));
-            }
-        }
-        return query.toString();
     }
 
     private static String option(String parameter) {
@@ -310,7 +329,10 @@ public final class AdminCommand implements Callable<Integer> {
             return Source.text(file, Source.MAX_SETTINGS_BYTES).strip();
         } catch (IOException unreadable) {
             throw BadInputException.in(
-                    "--token-file", file + " cannot be read", "specify the file that contains the host's admin token");
+                    "--token-file",
+                    file + " cannot be read",
+                    "specify the file that contains the host's admin token",
+                    unreadable);
         }
     }
 

@@ -133,7 +133,10 @@ public final class CqlCommand implements Callable<Integer> {
             return trusted == null ? Optional.empty() : Optional.of(Tls.trusting(trusted));
         } catch (IOException unreadable) {
             throw BadInputException.in(
-                    "--trust", String.valueOf(unreadable.getMessage()), "specify a PEM file of certificates");
+                    "--trust",
+                    String.valueOf(unreadable.getMessage()),
+                    "specify a PEM file of certificates",
+                    unreadable);
         }
     }
 
@@ -145,7 +148,10 @@ public final class CqlCommand implements Callable<Integer> {
                     : new InetSocketAddress(node.substring(0, colon), Integer.parseInt(node.substring(colon + 1)));
         } catch (IllegalArgumentException noPort) {
             throw BadInputException.in(
-                    "HOST:PORT", "'" + node + "' has an invalid port", "use HOST:PORT, for example 127.0.0.1:9042");
+                    "HOST:PORT",
+                    "'" + node + "' has an invalid port",
+                    "use HOST:PORT, for example 127.0.0.1:9042",
+                    noPort);
         }
     }
 }

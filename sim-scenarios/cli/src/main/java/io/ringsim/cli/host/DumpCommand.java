@@ -95,7 +95,13 @@ public final class DumpCommand implements Callable<Integer> {
         private boolean verify;
 
         private Layout layout() {
-            return lines ? Layout.LINES : keysOnly ? Layout.KEYS : rows ? Layout.ROWS : Layout.ARRAY;
+            if (lines) {
+                return Layout.LINES;
+            }
+            if (keysOnly) {
+                return Layout.KEYS;
+            }
+            return rows ? Layout.ROWS : Layout.ARRAY;
         }
     }
 

@@ -41,9 +41,9 @@ public final class HashPasswordCommand implements Callable<Integer> {
 
     @SuppressWarnings("SystemConsoleNull") // before Java 22, there is no console if standard input is a pipe
     private String password() {
-        var given = System.getenv("RINGSIM_PASSWORD");
-        if (given != null) {
-            return given;
+        var fromEnvironment = System.getenv("RINGSIM_PASSWORD");
+        if (fromEnvironment != null) {
+            return fromEnvironment;
         }
         var console = shell.terminal().outIsTerminal() ? System.console() : null;
         if (console != null) {

@@ -209,7 +209,7 @@ public final class UpCommand implements Callable<Integer> {
                     .withVnodes(vnodes);
         } catch (IllegalArgumentException invalid) {
             throw BadInputException.in(
-                    "--datacenters", String.valueOf(invalid.getMessage()), "change the names or --nodes");
+                    "--datacenters", String.valueOf(invalid.getMessage()), "change the names or --nodes", invalid);
         }
     }
 
@@ -230,7 +230,10 @@ public final class UpCommand implements Callable<Integer> {
             return new LoopbackAdmin(Optional.ofNullable(tokenFile));
         } catch (IOException unusable) {
             throw BadInputException.in(
-                    "--token-file", "cannot use " + unusable.getMessage(), "omit the option to generate a token");
+                    "--token-file",
+                    "cannot use " + unusable.getMessage(),
+                    "omit the option to generate a token",
+                    unusable);
         }
     }
 

@@ -170,9 +170,9 @@ public final class ImportCommand implements Callable<Integer> {
             throw BadInputException.in("--nodes", "'" + nodes + "' is out of range", "use a number from 1 to 100000");
         }
         int count = nodes > 0 ? nodes : Math.max(Math.max(3, config.seeds().size()), config.maxReplicationFactor());
-        Optional<Partitioner> given = ring.partitioner();
-        Partitioner partitioner =
-                given.orElseGet(() -> config.partitioner().isEmpty() ? Partitioner.MURMUR3 : partitionerOf(config));
+        Optional<Partitioner> explicitPartitioner = ring.partitioner();
+        Partitioner partitioner = explicitPartitioner.orElseGet(
+                () -> config.partitioner().isEmpty() ? Partitioner.MURMUR3 : partitionerOf(config));
         Scenario scenario = Imports.scenario(
                 name, ring.profile().orElse(fallback), config, partitioner, tokens(config, partitioner), count);
         if (!config.initialTokens().isEmpty()) {
@@ -201,7 +201,8 @@ public final class ImportCommand implements Callable<Integer> {
             throw BadInputException.in(
                     file,
                     "the initial token is invalid: " + invalid.getMessage(),
-                    "use a token of " + partitioner.name());
+                    "use a token of " + partitioner.name(),
+                    invalid);
         }
     }
 
@@ -210,7 +211,7 @@ public final class ImportCommand implements Callable<Integer> {
             return Partitioner.named(config.partitioner());
         } catch (IllegalArgumentException invalid) {
             throw BadInputException.in(
-                    file, String.valueOf(invalid.getMessage()), "or select a partitioner with --partitioner");
+                    file, String.valueOf(invalid.getMessage()), "or select a partitioner with --partitioner", invalid);
         }
     }
 }

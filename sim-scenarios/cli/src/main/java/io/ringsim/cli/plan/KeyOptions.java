@@ -51,7 +51,7 @@ final class KeyOptions {
             try {
                 return partitioner.token(bytes);
             } catch (IllegalArgumentException invalid) {
-                throw BadInputException.in("KEY '" + text + "'", String.valueOf(invalid.getMessage()), "");
+                throw BadInputException.in("KEY '" + text + "'", String.valueOf(invalid.getMessage()), "", invalid);
             }
         }
     }

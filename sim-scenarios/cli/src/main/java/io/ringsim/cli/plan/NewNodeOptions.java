@@ -54,9 +54,9 @@ final class NewNodeOptions {
     }
 
     /** Rejects a likely typo that would create a rack, because rack names are case-sensitive. */
-    static void checkCase(String name, Collection<String> known) {
-        var similar = known.stream().filter(name::equalsIgnoreCase).findFirst();
-        if (similar.isPresent() && !known.contains(name)) {
+    static void checkCase(String name, Collection<String> existingNames) {
+        var similar = existingNames.stream().filter(name::equalsIgnoreCase).findFirst();
+        if (similar.isPresent() && !existingNames.contains(name)) {
             throw BadInputException.in(
                     "--rack",
                     "'" + name + "' differs from " + similar.get() + " only in case",
@@ -78,11 +78,11 @@ final class NewNodeOptions {
         PlanCommand.requireRange("--num-tokens", count, 4_096);
         var sizes = new LinkedHashMap<String, Integer>();
         var existing = ring.locations().values();
-        var known = existing.stream()
+        var existingRacks = existing.stream()
                 .filter(place -> place.datacenter().equals(datacenter))
                 .map(Location::rack)
                 .toList();
-        racks.forEach(rack -> checkCase(rack, known));
+        racks.forEach(rack -> checkCase(rack, existingRacks));
         (racks.isEmpty()
                         ? existing.stream()
                                 .filter(place -> place.datacenter().equals(template))

@@ -57,10 +57,10 @@ final class PlanBootstrapCommand implements PlanOptions.ChangeFactory {
         if (ring.view().ring().isMember(node)) {
             throw BadInputException.in("--node", node + " is already a member", "give the joining node a new name");
         }
-        var known = base.bootstraps().stream()
+        var existingBootstrap = base.bootstraps().stream()
                 .filter(joining -> joining.node().equals(node))
                 .findFirst();
-        if (known.isPresent() && placement.choosesTokens()) {
+        if (existingBootstrap.isPresent() && placement.choosesTokens()) {
             throw BadInputException.in(
                     "--num-tokens",
                     ring.file() + " already has the tokens of " + node,
@@ -72,37 +72,38 @@ final class PlanBootstrapCommand implements PlanOptions.ChangeFactory {
                     ring.file() + " does not list the other nodes' tokens",
                     "pass the output of nodetool ring");
         }
-        String datacenter = known.filter(any -> dc.isEmpty())
+        String datacenter = existingBootstrap
+                .filter(any -> dc.isEmpty())
                 .map(joining -> joining.location().datacenter())
                 .orElseGet(() -> PlanCommand.datacenter(ring, "--dc", dc));
-        var placed = known.filter(
-                        joining -> joining.location().datacenter().equals(datacenter) && !placement.choosesRack())
+        var placed = existingBootstrap
+                .filter(joining -> joining.location().datacenter().equals(datacenter) && !placement.choosesRack())
                 .orElseGet(() -> placement
                         .place(ring, List.of(node), datacenter, datacenter, true)
                         .get(0));
-        var defined = known.orElse(placed);
-        List<Token> own =
+        var defined = existingBootstrap.orElse(placed);
+        List<Token> nodeTokens =
                 tokens.isEmpty() ? defined.tokens() : parseTokens(base.ring().partitioner());
         return Change.operation(
                 placement.allocating(base, ring, datacenter),
                 new OperatorAction.Bootstrap(
                         node,
                         placed.location(),
-                        own.isEmpty() ? defined.numTokens() : own.size(),
-                        own,
+                        nodeTokens.isEmpty() ? defined.numTokens() : nodeTokens.size(),
+                        nodeTokens,
                         defined.streams()));
     }
 
     private List<Token> parseTokens(Partitioner partitioner) {
         var result = new TreeSet<Token>();
         for (String text : tokens.split(",", -1)) {
-            Token token = Arguments.read("--tokens", text.strip(), given -> {
-                if (given.isEmpty()) {
+            Token token = Arguments.read("--tokens", text.strip(), input -> {
+                if (input.isEmpty()) {
                     throw new MalformedTextException(
                             "'" + tokens + "' is not a list of tokens",
                             "separate tokens with commas, for example --tokens 1,2,3");
                 }
-                return partitioner.parse(given);
+                return partitioner.parse(input);
             });
             if (!result.add(token)) {
                 throw BadInputException.in("--tokens", "token " + token + " is given twice", "remove the duplicate");

@@ -109,7 +109,7 @@ public final class PlanCommand implements Callable<Integer> {
 
     /** Adds the subcommand that the arguments name, or all if they name none. Building all takes longer than a small plan. */
     public static void addOperations(CommandLine plan, Shell shell, String... args) {
-        var all = new LinkedHashMap<String, Supplier<CommandSpec>>();
+        var subcommands = new LinkedHashMap<String, Supplier<CommandSpec>>();
         Stream.of(
                         new PlanSequenceCommands.Add(),
                         new PlanSequenceCommands.Shrink(),
@@ -117,16 +117,17 @@ public final class PlanCommand implements Callable<Integer> {
                         new PlanSequenceCommands.RemoveDatacenter(),
                         new PlanBootstrapCommand(),
                         new ReplaceCommand())
-                .forEach(operation -> all.put(
+                .forEach(operation -> subcommands.put(
                         operation.getClass().getAnnotation(Command.class).name(),
                         () -> CommandSpec.forAnnotatedObject(operation)));
         RequestForms.ALL.stream()
                 .filter(form -> !WITHOUT_SUBCOMMAND.contains(form.name()))
-                .forEach(form -> all.put(form.name(), () -> PlanFormCommand.spec(form)));
-        if (args.length > 1 && args[0].equals(plan.getCommandName()) && all.containsKey(args[1])) {
-            all.keySet().retainAll(List.of(args[1]));
+                .forEach(form -> subcommands.put(form.name(), () -> PlanFormCommand.spec(form)));
+        if (args.length > 1 && args[0].equals(plan.getCommandName()) && subcommands.containsKey(args[1])) {
+            subcommands.keySet().retainAll(List.of(args[1]));
         }
-        all.forEach((name, operation) -> plan.addSubcommand(name, PlanOptions.ForRing.spec(shell, operation.get())));
+        subcommands.forEach(
+                (name, operation) -> plan.addSubcommand(name, PlanOptions.ForRing.spec(shell, operation.get())));
     }
 
     /** The {@code plan replace} command. */
@@ -190,18 +191,20 @@ public final class PlanCommand implements Callable<Integer> {
 
     /** Returns the named datacenter or, for an empty name, the ring's only one. */
     static String datacenter(LoadedRing ring, String option, String name) {
-        List<String> known = ring.datacenters();
-        if (name.isEmpty() && known.size() > 1) {
+        List<String> datacenters = ring.datacenters();
+        if (name.isEmpty() && datacenters.size() > 1) {
             throw BadInputException.in(
                     option,
                     ring.file() + " has several datacenters",
-                    "use " + option + " NAME: " + String.join(" or ", known));
+                    "use " + option + " NAME: " + String.join(" or ", datacenters));
         }
-        if (!name.isEmpty() && !known.contains(name)) {
+        if (!name.isEmpty() && !datacenters.contains(name)) {
             throw BadInputException.in(
-                    option, "cannot find datacenter " + name + " in " + ring.file(), Suggestion.remedy(name, known));
+                    option,
+                    "cannot find datacenter " + name + " in " + ring.file(),
+                    Suggestion.remedy(name, datacenters));
         }
-        return name.isEmpty() ? known.get(0) : name;
+        return name.isEmpty() ? datacenters.get(0) : name;
     }
 
     static int requireRange(String option, int value, int max) {

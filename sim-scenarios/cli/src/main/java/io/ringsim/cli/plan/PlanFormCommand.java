@@ -83,21 +83,22 @@ public final class PlanFormCommand implements PlanOptions.ChangeFactory {
     @Override
     public Change of(LoadedRing ring, Scenario base) {
         NodeId node = Arguments.read("--node", name, NodeId::new);
-        var own = base.step(form.name(), node)
+        var existingOperation = base.step(form.name(), node)
                 .map(Step::action)
                 .filter(OperatorAction.Requested.class::isInstance)
                 .map(OperatorAction.Requested.class::cast);
         var values = new TreeMap<String, String>();
-        own.ifPresentOrElse(
+        existingOperation.ifPresentOrElse(
                 step -> values.putAll(step.values()), () -> PlanOptions.requireMember(ring, "--node", node));
         Request request = request(ring, node, values);
-        var action = new OperatorAction.Requested(request, values, own.flatMap(OperatorAction.Requested::by));
+        var action =
+                new OperatorAction.Requested(request, values, existingOperation.flatMap(OperatorAction.Requested::by));
         var steps = new ArrayList<OperatorAction>();
-        if (own.isEmpty() && request instanceof Rebuild rebuild) {
+        if (existingOperation.isEmpty() && request instanceof Rebuild rebuild) {
             steps.addAll(missingReplication(ring, base, rebuild));
         }
         steps.add(action);
-        if (own.isEmpty() && request instanceof Cleanup) {
+        if (existingOperation.isEmpty() && request instanceof Cleanup) {
             var keyspaces = base.keyspaces().stream()
                     .map(keyspace -> keyspace.mapTables(table -> table.withNeedsCleanup(true)));
             return Change.operation(base.withKeyspaces(keyspaces.toList()), action);
@@ -126,14 +127,15 @@ public final class PlanFormCommand implements PlanOptions.ChangeFactory {
     /** Adds the options to the values, and returns their request. */
     private Request request(LoadedRing ring, NodeId node, SortedMap<String, String> values) {
         var keyspaces = ring.keyspaces().stream().map(Keyspace::name).toList();
-        var known = new FormValues(ring.view().ring().partitioner(), ring.datacenters(), keyspaces);
+        var formValues = new FormValues(ring.view().ring().partitioner(), ring.datacenters(), keyspaces);
         for (var field : fields(form)) {
-            Object given = spec.findOption(field.option()).getValue();
-            if (given != null) {
-                var text = given.toString();
-                values.put(field.name(), Arguments.read(field.option(), text, input -> known.validate(field, input)));
+            Object optionValue = spec.findOption(field.option()).getValue();
+            if (optionValue != null) {
+                var text = optionValue.toString();
+                values.put(
+                        field.name(), Arguments.read(field.option(), text, input -> formValues.validate(field, input)));
             }
         }
-        return known.read(form, node, values);
+        return formValues.read(form, node, values);
     }
 }

@@ -107,7 +107,7 @@ record PlanJson(
                 "ringsim/plan/1",
                 forecast.verdict(),
                 failure.map(Rehearsal.Failure::reason),
-                failure.filter(found -> found.verdict() == PlanVerdict.REFUSED).map(Rehearsal.Failure::reason),
+                failure.filter(cause -> cause.verdict() == PlanVerdict.REFUSED).map(Rehearsal.Failure::reason),
                 forecast.change().name(),
                 first.operation().node(),
                 first.tokens(),
@@ -155,7 +155,7 @@ record PlanJson(
             }
         }
         return ranges.entrySet().stream()
-                .map(each -> new KeyspaceJson(each.getKey(), each.getValue()))
+                .map(entry -> new KeyspaceJson(entry.getKey(), entry.getValue()))
                 .toList();
     }
 }

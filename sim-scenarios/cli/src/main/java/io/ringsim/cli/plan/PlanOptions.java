@@ -378,36 +378,37 @@ final class PlanOptions {
     }
 
     private List<String> assumptions(LoadedRing loaded, Change change) {
-        var all = new ArrayList<>(loaded.assumptions());
+        var assumptions = new ArrayList<>(loaded.assumptions());
         if (loaded.imported().isPresent() && loads.isEmpty() && loaded.loads().isEmpty()) {
-            all.add("no load is known, so all sizes are 0: use --status or --load");
+            assumptions.add("no load is known, so all sizes are 0: use --status or --load");
         }
-        all.addAll(tableAssumptions(change.scenario()));
+        assumptions.addAll(tableAssumptions(change.scenario()));
         if (loaded.scenario()
-                .filter(own -> !own.timeline().stream()
+                .filter(original -> !original.timeline().stream()
                         .map(Step::label)
                         .allMatch(label -> change.scenario().timeline().stream()
                                 .anyMatch(step -> step.label().equals(label))))
                 .isPresent()) {
-            all.add(
+            assumptions.add(
                     "the scenario's state at time 0; to include its timeline, add the steps to it and run ringsim plan FILE");
         }
         if (loaded.imported().isPresent() && !change.scenario().hasBackgroundTraffic()) {
-            all.add("no client traffic (--reads, --writes)");
+            assumptions.add("no client traffic (--reads, --writes)");
         }
         if (change.scenario().keyspaces().stream()
                 .flatMap(keyspace -> keyspace.tables().stream())
                 .anyMatch(KeyspaceSpec.Table::needsCleanup)) {
-            all.add(
+            assumptions.add(
                     "the ring's history is unknown, so cleanup rewrites every SSTable; it skips those with nothing to drop");
         }
         if (reusesRackNames(loaded, change)) {
-            all.add("the new datacenter reuses rack names, so a rebuild prefers the sources of the same rack (--rack)");
+            assumptions.add(
+                    "the new datacenter reuses rack names, so a rebuild prefers the sources of the same rack (--rack)");
         }
         if (loaded.profile() == Profile.RINGSIM) {
-            all.add("profile ringsim; the runbook shows the commands of Cassandra 4.1");
+            assumptions.add("profile ringsim; the runbook shows the commands of Cassandra 4.1");
         }
-        return all;
+        return assumptions;
     }
 
     private static List<String> tableAssumptions(Scenario scenario) {
@@ -434,7 +435,7 @@ final class PlanOptions {
 
     private List<String> unknowns(LoadedRing loaded) {
         return loaded.unknowns().stream()
-                .filter(what -> switch (what) {
+                .filter(unknown -> switch (unknown) {
                     case FREE_SPACE -> free.stream().allMatch(value -> value.contains("="));
                     case COMPACTION -> compaction.isEmpty();
                     case THROUGHPUT -> !setsThroughput();
@@ -568,7 +569,7 @@ final class PlanOptions {
         for (Keyspace keyspace : loaded.keyspaces()) {
             var replication = new KeyspaceSpec.Replication(
                     keyspace.replication().name(), keyspace.replication().options());
-            var own = scenario.keyspaces().stream()
+            var declared = scenario.keyspaces().stream()
                     .filter(spec -> spec.name().equals(keyspace.name()))
                     .findFirst()
                     .orElse(new KeyspaceSpec(keyspace.name(), replication, List.of()));
@@ -577,14 +578,14 @@ final class PlanOptions {
                     .findFirst()
                     .map(text -> Arguments.read("--load", text, PlanOptions::size));
             specs.put(
-                    own.name(),
+                    declared.name(),
                     new KeyspaceSpec(
-                            own.name(),
-                            loaded.scenario().isPresent() ? replication : own.replication(),
-                            load.map(bytes -> withLoad(own.tables(), bytes)).orElse(own.tables()).stream()
+                            declared.name(),
+                            loaded.scenario().isPresent() ? replication : declared.replication(),
+                            load.map(bytes -> withLoad(declared.tables(), bytes)).orElse(declared.tables()).stream()
                                     .map(this::withLayout)
                                     .toList(),
-                            own.rowTables()));
+                            declared.rowTables()));
         }
         scenario.keyspaces().stream()
                 .filter(spec -> Topology.isSystem(spec.name()))
@@ -671,13 +672,13 @@ final class PlanOptions {
             return scenario;
         }
         var names = scenario.nodes().stream().map(NodeId::value).toList();
-        var given = new TreeMap<String, Long>();
+        var freeBytes = new TreeMap<String, Long>();
         for (String text : free) {
             String name = text.substring(0, Math.max(0, text.indexOf('=')));
             if (!name.isEmpty() && !name.equals(NEW_NODES) && !names.contains(name)) {
                 throw BadInputException.in("--free", "cannot find node " + name, Suggestion.remedy(name, names));
             }
-            if (given.put(name, Arguments.read("--free", text.substring(text.indexOf('=') + 1), PlanOptions::size))
+            if (freeBytes.put(name, Arguments.read("--free", text.substring(text.indexOf('=') + 1), PlanOptions::size))
                     != null) {
                 throw BadInputException.in(
                         "--free", "'" + text + "' repeats an earlier value", "give one size per node");
@@ -689,9 +690,9 @@ final class PlanOptions {
         var members = design.ring();
         for (NodeId node : scenario.nodes()) {
             Stream.of(node.value(), members.isMember(node) ? "" : NEW_NODES, "")
-                    .filter(given::containsKey)
+                    .filter(freeBytes::containsKey)
                     .findFirst()
-                    .map(given::get)
+                    .map(freeBytes::get)
                     .or(() -> Optional.ofNullable(loaded.disks().get(node))
                             .filter(any -> keepsFreeSpace && members.isMember(node))
                             .map(df -> Math.min(df.free(), df.capacity() - design.initialBytes(node))))

@@ -74,7 +74,7 @@ final class PlanPrinter {
         var notes = Stream.of(
                         assumptions,
                         ring.taken(),
-                        unknowns.stream().map(what -> "unknown: " + what).toList(),
+                        unknowns.stream().map(unknown -> "unknown: " + unknown).toList(),
                         forecast.notes())
                 .flatMap(List::stream)
                 .toList();
@@ -188,10 +188,11 @@ final class PlanPrinter {
         }
         NodeId node = plan.operation().node();
         boolean wasMember = plan.before().ring().isMember(node);
-        return wasMember == plan.after().ring().isMember(node)
-                ? plan.label()
-                : plan.label() + " ("
-                        + (wasMember ? plan.before() : plan.after()).ring().location(node) + ")";
+        if (wasMember == plan.after().ring().isMember(node)) {
+            return plan.label();
+        }
+        var viewWithNode = wasMember ? plan.before() : plan.after();
+        return plan.label() + " (" + viewWithNode.ring().location(node) + ")";
     }
 
     private static String peers(Plan plan) {

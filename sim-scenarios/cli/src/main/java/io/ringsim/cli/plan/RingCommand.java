@@ -159,18 +159,14 @@ public final class RingCommand implements Callable<Integer> {
                 ? primary
                 : view.ring().ownership(loaded.keyspaces().get(0).replication());
         SortedMap<NodeId, Integer> tokens = new TreeMap<>();
-        view.joining().forEach((node, own) -> tokens.put(node, own.size()));
+        view.joining().forEach((node, joiningTokens) -> tokens.put(node, joiningTokens.size()));
         view.ring()
                 .members()
                 .forEach(member -> tokens.put(member.node(), member.tokens().size()));
         boolean isKnown = loaded.keyspaces().stream().limit(1).allMatch(loaded::knowsOwnership);
         var rows = new ArrayList<Row>();
         loaded.locations().forEach((node, location) -> {
-            NodetoolState state = view.joining().containsKey(node)
-                    ? NodetoolState.JOINING
-                    : view.leaving().contains(node)
-                            ? NodetoolState.LEAVING
-                            : loaded.reported(node).map(ImportedNode::state).orElse(NodetoolState.NORMAL);
+            NodetoolState state = stateOf(loaded, node);
             Double share = isKnown ? owns.get(node) : null;
             rows.add(new Row(
                     node,
@@ -189,6 +185,16 @@ public final class RingCommand implements Callable<Integer> {
                 .thenComparing(row -> row.location().rack())
                 .thenComparing(row -> row.node().value(), NaturalOrder.INSTANCE));
         return rows;
+    }
+
+    private static NodetoolState stateOf(LoadedRing loaded, NodeId node) {
+        if (loaded.view().joining().containsKey(node)) {
+            return NodetoolState.JOINING;
+        }
+        if (loaded.view().leaving().contains(node)) {
+            return NodetoolState.LEAVING;
+        }
+        return loaded.reported(node).map(ImportedNode::state).orElse(NodetoolState.NORMAL);
     }
 
     private static String percentage(OptionalDouble share) {
@@ -223,10 +229,11 @@ public final class RingCommand implements Callable<Integer> {
         var text = new StringBuilder();
         for (String datacenter : loaded.datacenters()) {
             String title = "Datacenter: " + datacenter;
-            var own = rows.stream().filter(row -> row.location().datacenter().equals(datacenter));
+            var datacenterRows =
+                    rows.stream().filter(row -> row.location().datacenter().equals(datacenter));
             text.append(title + "\n" + "=".repeat(title.length()) + "\n")
                     .append("Status=Up/Down\n|/ State=Normal/Leaving/Joining/Moving\n")
-                    .append(TextTable.of(table(loaded, own.toList())) + "\n");
+                    .append(TextTable.of(table(loaded, datacenterRows.toList())) + "\n");
         }
         var table = DataTable.of(balances)
                 .text("Datacenter", Balance::datacenter)

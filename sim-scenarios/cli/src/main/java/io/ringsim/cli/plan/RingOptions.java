@@ -183,20 +183,20 @@ final class RingOptions {
                 Optional.of(ring));
     }
 
-    private List<Keyspace> selectedKeyspaces(List<Keyspace> all) {
+    private List<Keyspace> selectedKeyspaces(List<Keyspace> available) {
         if (keyspaces.isEmpty()) {
-            return all;
+            return available;
         }
         var selected = new ArrayList<Keyspace>();
         for (String name : keyspaces) {
-            selected.add(all.stream()
+            selected.add(available.stream()
                     .filter(keyspace -> keyspace.name().equals(name))
                     .findFirst()
                     .orElseThrow(() -> BadInputException.in(
                             "--keyspace",
                             "the scenario has no keyspace " + name,
                             Suggestion.remedy(
-                                    name, all.stream().map(Keyspace::name).toList()))));
+                                    name, available.stream().map(Keyspace::name).toList()))));
         }
         return selected;
     }
@@ -246,7 +246,7 @@ final class RingOptions {
                     Optional.empty(),
                     Optional.empty());
         } catch (IllegalArgumentException invalid) {
-            throw BadInputException.in(source.name(), String.valueOf(invalid.getMessage()), "");
+            throw BadInputException.in(source.name(), String.valueOf(invalid.getMessage()), "", invalid);
         }
     }
 
@@ -261,14 +261,14 @@ final class RingOptions {
             }
             return List.of();
         }
-        List<Keyspace> given = keyspacesOver(ring.members().stream()
+        List<Keyspace> configured = keyspacesOver(ring.members().stream()
                 .map(node -> node.location().datacenter())
                 .toList());
         return keyspaces.isEmpty() && !files.keyspaceNames().isEmpty()
                 ? files.keyspaceNames().stream()
-                        .map(name -> new Keyspace(name, given.get(0).replication()))
+                        .map(name -> new Keyspace(name, configured.get(0).replication()))
                         .toList()
-                : given;
+                : configured;
     }
 
     /** Pairs each {@code --keyspace} with the {@code --replication} at the same position. */
@@ -311,8 +311,8 @@ final class RingOptions {
             KeyspaceSpec.Replication spec = Replications.parse(replication, nodes.keySet());
             ReplicationStrategy strategy = Replications.strategy(spec);
             tooFewNodes(strategy, nodes)
-                    .ifPresent(what -> problems.add(
-                            Problem.error("--replication " + replication, what, "lower the replication factor")));
+                    .ifPresent(message -> problems.add(
+                            Problem.error("--replication " + replication, message, "lower the replication factor")));
             return Optional.of(new Keyspace(name, strategy));
         } catch (IllegalArgumentException invalid) {
             problems.add(Problem.error("--replication " + replication, String.valueOf(invalid.getMessage()), ""));
@@ -322,9 +322,11 @@ final class RingOptions {
 
     private static Optional<String> tooFewNodes(ReplicationStrategy strategy, Map<String, Integer> nodes) {
         if (!Replications.isPerDatacenter(strategy)) {
-            int all = nodes.values().stream().mapToInt(Integer::intValue).sum();
-            return strategy.replicationFactor() > all
-                    ? Optional.of(strategy.replicationFactor() + " replicas, but the ring has " + all + " members")
+            int memberCount =
+                    nodes.values().stream().mapToInt(Integer::intValue).sum();
+            return strategy.replicationFactor() > memberCount
+                    ? Optional.of(
+                            strategy.replicationFactor() + " replicas, but the ring has " + memberCount + " members")
                     : Optional.empty();
         }
         for (Map.Entry<String, Integer> datacenter : nodes.entrySet()) {

@@ -91,11 +91,7 @@ record RingSummary(
                             : Amounts.count(loaded.keyspaces().size(), "keyspace"));
         }
         if (!owned.isEmpty()) {
-            boolean racksDiffer = owned.stream()
-                    .flatMap(keyspace -> Balance.of(keyspace, ring).stream())
-                    .anyMatch(balance -> balance.skew() > Balance.MAX_SKEW);
-            facts.add(
-                    !imbalances.isEmpty() ? "unbalanced" : racksDiffer ? "balanced only within each rack" : "balanced");
+            facts.add(describeBalance(owned, ring, imbalances));
         }
         return new RingSummary(
                 nodes(loaded)
@@ -111,6 +107,16 @@ record RingSummary(
                 warnings,
                 loaded.unknowns().stream().map(Object::toString).toList(),
                 next(loaded, arguments));
+    }
+
+    private static String describeBalance(List<Keyspace> keyspaces, TokenRing ring, List<String> imbalances) {
+        boolean racksDiffer = keyspaces.stream()
+                .flatMap(keyspace -> Balance.of(keyspace, ring).stream())
+                .anyMatch(balance -> balance.skew() > Balance.MAX_SKEW);
+        if (!imbalances.isEmpty()) {
+            return "unbalanced";
+        }
+        return racksDiffer ? "balanced only within each rack" : "balanced";
     }
 
     private static String nodes(LoadedRing loaded) {
@@ -160,16 +166,7 @@ record RingSummary(
         boolean joins = loaded.view().joining().containsKey(node);
         String state = joins ? "Joining" : "Leaving";
         if (loaded.isDown(node)) {
-            return new Operation(
-                    state,
-                    node,
-                    0,
-                    List.of(node + " is down. "
-                            + (!joins
-                                    ? "Check nodetool removenode status."
-                                    : loaded.profile() == Profile.V5_0
-                                            ? "Restart it with an empty data directory, or with -Dcassandra.reset_bootstrap_progress=true."
-                                            : "Restart it to continue.")));
+            return new Operation(state, node, 0, List.of(node + " is down. " + remedyForDownNode(loaded, joins)));
         }
         Scenario base = loaded.toScenario("plan");
         var action = joins
@@ -193,10 +190,20 @@ record RingSummary(
                 + (joins ? " from " : " to ") + Amounts.count(plan.peers().size(), "peer") + " in about "
                 + Amounts.estimate(estimate.likely())
                 + " (" + Amounts.estimate(estimate.low()) + " to " + Amounts.estimate(estimate.high()) + ").");
+        String throttledNodes = joins ? "each peer" : "that node";
         lines.add("Bottleneck: " + plan.limitedBy() + "."
-                + (raise.isEmpty() ? "" : " To raise it, on " + (joins ? "each peer:" : "that node:")));
+                + (raise.isEmpty() ? "" : " To raise it, on " + throttledNodes + ":"));
         raise.ifPresent(command -> lines.add("  " + command));
         return new Operation(state, node, plan.totalBytes(), lines);
+    }
+
+    private static String remedyForDownNode(LoadedRing loaded, boolean isJoining) {
+        if (!isJoining) {
+            return "Check nodetool removenode status.";
+        }
+        return loaded.profile() == Profile.V5_0
+                ? "Restart it with an empty data directory, or with -Dcassandra.reset_bootstrap_progress=true."
+                : "Restart it to continue.";
     }
 
     String text() {
@@ -207,8 +214,8 @@ record RingSummary(
                 text,
                 "Availability",
                 availability.stream()
-                        .flatMap(each -> each.describe().stream()
-                                .map(line -> availability.size() > 1 ? each.keyspace() + ": " + line : line))
+                        .flatMap(ofKeyspace -> ofKeyspace.describe().stream()
+                                .map(line -> availability.size() > 1 ? ofKeyspace.keyspace() + ": " + line : line))
                         .toList());
         operations.forEach(operation -> section(text, operation.state, operation.description));
         warnings.forEach(warning -> section(text, "Warning", List.of(warning)));

@@ -130,13 +130,13 @@ public final class CompareCommand implements Callable<Integer> {
             }
             return report(suite, baseline, Path.of(second));
         }
-        StoredRun one = Replays.read(first);
-        StoredRun other = Replays.read(second);
-        if (one.isPartial()) {
+        StoredRun firstRun = Replays.read(first);
+        StoredRun secondRun = Replays.read(second);
+        if (firstRun.isPartial()) {
             throw BadInputException.in(first, "the run was interrupted, so it has no metrics", "run it again");
         }
-        var earlier = asSuite(one, other.result().scenario());
-        var later = asSuite(other, other.result().scenario());
+        var earlier = asSuite(firstRun, secondRun.result().scenario());
+        var later = asSuite(secondRun, secondRun.result().scenario());
         var baseline = baseline(earlier, later);
         var result = later.scenarios().get(0);
         var changes = new MetricSelection(metrics)
@@ -146,8 +146,8 @@ public final class CompareCommand implements Callable<Integer> {
         var settings = ChangedSetting.between(earlier.scenarios().get(0), result).stream()
                 .map(setting -> new Row("setting", setting.key(), setting.first(), setting.second()))
                 .toList();
-        printout(new Side(one), new Side(other), settings, changes).print(shell, output.format());
-        return report(later.comparedWith(baseline), baseline, other.folder());
+        printout(new Side(firstRun), new Side(secondRun), settings, changes).print(shell, output.format());
+        return report(later.comparedWith(baseline), baseline, secondRun.folder());
     }
 
     private static SuiteResult asSuite(StoredRun run, String name) {
@@ -165,11 +165,11 @@ public final class CompareCommand implements Callable<Integer> {
     }
 
     private Baseline baseline(SuiteResult earlier, SuiteResult later) {
-        var known = measured(earlier, later);
-        new MetricSelection(metrics).requireAmong(known, "--metric");
+        var metricNames = measured(earlier, later);
+        new MetricSelection(metrics).requireAmong(metricNames, "--metric");
         return new Baseline(
                 earlier,
-                new Tolerances(tolerances, known),
+                new Tolerances(tolerances, metricNames),
                 later.scenarios().stream().map(ScenarioResult::file).toList());
     }
 
@@ -184,12 +184,18 @@ public final class CompareCommand implements Callable<Integer> {
                     ResultsPage.html(table, folder.toUri().toString()));
             printer.printReport(Path.of(page));
         }
-        return suite.hasRegression() ? ExitCode.FAILED : suite.interrupted() ? ExitCode.UNDECIDED : ExitCode.OK;
+        if (suite.hasRegression()) {
+            return ExitCode.FAILED;
+        }
+        return suite.interrupted() ? ExitCode.UNDECIDED : ExitCode.OK;
     }
 
-    private Printout printout(Side one, Side other, List<Row> settings, List<Row> changes) {
+    private Printout printout(Side firstSide, Side secondSide, List<Row> settings, List<Row> changes) {
         var outcome = new Row(
-                "run", "outcome", Optional.of(RunJson.word(one.outcome())), Optional.of(RunJson.word(other.outcome())));
+                "run",
+                "outcome",
+                Optional.of(RunJson.word(firstSide.outcome())),
+                Optional.of(RunJson.word(secondSide.outcome())));
         var rows = Stream.of(List.of(outcome), settings, changes)
                 .flatMap(List::stream)
                 .toList();
@@ -201,9 +207,9 @@ public final class CompareCommand implements Callable<Integer> {
                 .csv("change", row -> cell(row.change()))
                 .csv("change_percent", row -> cell(row.changePercent()));
         return Printout.of(table)
-                .withText(() ->
-                        "Baseline " + one.text(shell.terminal()) + "\nResult   " + other.text(shell.terminal()) + "\n")
-                .withDocument(() -> new Document("ringsim/compare/1", one, other, settings, changes));
+                .withText(() -> "Baseline " + firstSide.text(shell.terminal()) + "\nResult   "
+                        + secondSide.text(shell.terminal()) + "\n")
+                .withDocument(() -> new Document("ringsim/compare/1", firstSide, secondSide, settings, changes));
     }
 
     private static Optional<String> cell(Optional<?> value) {

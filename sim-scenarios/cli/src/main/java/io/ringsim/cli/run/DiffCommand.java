@@ -42,9 +42,9 @@ public final class DiffCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        StoredRun one = Replays.read(first);
-        StoredRun other = Replays.read(second);
-        RunDiff diff = RunDiff.of(one, other);
+        StoredRun firstRun = Replays.read(first);
+        StoredRun secondRun = Replays.read(second);
+        RunDiff diff = RunDiff.of(firstRun, secondRun);
         new DiffPrinter(shell, output.format(), first, second).print(diff);
         if (diff.first().isEmpty()) {
             return ExitCode.OK;

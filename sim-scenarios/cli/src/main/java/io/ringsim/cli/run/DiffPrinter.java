@@ -61,20 +61,24 @@ final class DiffPrinter {
         return text.toString();
     }
 
-    private String text(Divergence found) {
+    private String text(Divergence divergence) {
         int width = Math.max(first.length(), second.length()) + 2;
         var text = new StringBuilder();
         text.append(
-                found.alike() == 0
+                divergence.alike() == 0
                         ? "The first event " + shell.terminal().paint(Color.RED, "differs") + ":\n"
-                        : Amounts.count(found.alike(), "event") + " in common, then the runs "
+                        : Amounts.count(divergence.alike(), "event") + " in common, then the runs "
                                 + shell.terminal().paint(Color.RED, "diverge") + ":\n");
-        found.before().forEach(line -> line(text, "", width, line.words()));
-        line(text, first, width, found.first().map(Divergence.Line::words).orElse("(end of run)"));
-        line(text, second, width, found.second().map(Divergence.Line::words).orElse("(end of run)"));
-        if (!found.fields().isEmpty()) {
+        divergence.before().forEach(line -> line(text, "", width, line.words()));
+        line(text, first, width, divergence.first().map(Divergence.Line::words).orElse("(end of run)"));
+        line(
+                text,
+                second,
+                width,
+                divergence.second().map(Divergence.Line::words).orElse("(end of run)"));
+        if (!divergence.fields().isEmpty()) {
             text.append("The events differ in ")
-                    .append(found.fields().stream().map(DiffPrinter::field).collect(Collectors.joining("; ")))
+                    .append(divergence.fields().stream().map(DiffPrinter::field).collect(Collectors.joining("; ")))
                     .append(".\n");
         }
         return text.toString();
@@ -114,13 +118,13 @@ final class DiffPrinter {
                 json(outlineEvents, diff.story()));
     }
 
-    private static DivergenceJson json(long events, Optional<Divergence> found) {
+    private static DivergenceJson json(long events, Optional<Divergence> divergence) {
         Function<Divergence.Line, RawValue> raw = line -> new RawValue(line.json());
         return new DivergenceJson(
                 events,
-                found.flatMap(Divergence::first).map(raw),
-                found.flatMap(Divergence::second).map(raw),
-                found.map(Divergence::before).orElse(List.of()).stream()
+                divergence.flatMap(Divergence::first).map(raw),
+                divergence.flatMap(Divergence::second).map(raw),
+                divergence.map(Divergence::before).orElse(List.of()).stream()
                         .map(raw)
                         .toList());
     }

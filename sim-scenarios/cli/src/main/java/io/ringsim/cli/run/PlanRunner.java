@@ -47,14 +47,14 @@ public final class PlanRunner implements Rehearsal.Runner, AutoCloseable {
         line.continuing("plan, " + purpose, startNanos);
         try {
             long seed = scenario.seed();
-            var all = new CompositeRunListener(List.of(listener, line));
+            var listeners = new CompositeRunListener(List.of(listener, line));
             if (!isReported || out.isEmpty()) {
-                return shell.runner().get().run(scenario, seed, all);
+                return shell.runner().get().run(scenario, seed, listeners);
             }
             var folder = out.get().resolve(FolderFiles.name(scenario.name())).resolve(Long.toString(seed));
             report = Optional.of(folder.resolve("report.html"));
             return new RecordingRunner(shell, out.get(), interrupt::isRequested)
-                    .run(scenario, folder, seed, all, false);
+                    .run(scenario, folder, seed, listeners, false);
         } finally {
             line.close();
         }

@@ -78,11 +78,11 @@ final class ResultsPrinter {
     /** Prints which parts of the scenarios' results no real cluster has confirmed, if there are any. */
     void printCaveat(List<Scenario> scenarios) {
         var profiles = scenarios.stream()
-                .flatMap(one -> one.profiles().stream())
+                .flatMap(scenario -> scenario.profiles().stream())
                 .map(Profile::toString)
                 .toList();
-        boolean hasLatencies =
-                scenarios.stream().anyMatch(one -> !one.workloads().isEmpty() || one.hasBackgroundTraffic());
+        boolean hasLatencies = scenarios.stream()
+                .anyMatch(scenario -> !scenario.workloads().isEmpty() || scenario.hasBackgroundTraffic());
         Answer.caveat(profiles, hasLatencies).ifPresent(caveat -> out.print(caveat + "\n"));
     }
 
@@ -90,8 +90,9 @@ final class ResultsPrinter {
     void printCoverage(ScenarioResult variant, SweepResult sweep) {
         var text = new StringBuilder(variant.name() + ": " + outcomes(variant) + "\n\n");
         if (!sweep.unreached().isEmpty()) {
-            int all = Probe.values().length;
-            text.append("Probes: " + (all - sweep.unreached().size()) + " of " + all + " reached. Not reached:\n");
+            int probeCount = Probe.values().length;
+            text.append("Probes: " + (probeCount - sweep.unreached().size()) + " of " + probeCount
+                    + " reached. Not reached:\n");
             sweep.unreached().forEach(probe -> text.append("  " + probe + ": " + probe.description() + "\n"));
             text.append("\n");
         }

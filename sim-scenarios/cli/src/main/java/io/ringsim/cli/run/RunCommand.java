@@ -176,24 +176,13 @@ public final class RunCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         silenceNodes();
-        var found = scenarios.load(shell, Path.of(out), dryRun);
-        var files = filter.select(found, shell);
+        var loadedFiles = scenarios.load(shell, Path.of(out), dryRun);
+        var files = filter.select(loadedFiles, shell);
         boolean isSuite = scenarios.isSuite();
         boolean isSweep = isSuite || files.get(0).experiment().isSweep();
         ProgressStyle style = progress.style(shell.terminal());
-        sweep.check();
-        if (needsOnePass
-                && (sweep.stopsAtFirst
-                        || files.stream().allMatch(file -> file.variants().size() == 1))) {
-            throw BadInputException.in(
-                    "--any-pass",
-                    "this option needs a run of each of several values",
-                    "add --vary KEY=FROM..TO, and omit --stop-at-first");
-        }
-        if (!metrics.isEmpty()) {
-            new MetricSelection(metrics).requireAmong(possibleMetrics(files), "--metric");
-        }
-        var baseline = baseline(found);
+        checkOptions(files);
+        var baseline = baseline(loadedFiles);
 
         if (dryRun) {
             new DryRun(shell, output.format())
@@ -241,6 +230,21 @@ public final class RunCommand implements Callable<Integer> {
         }
     }
 
+    private void checkOptions(List<ScenarioOptions.Loaded> files) {
+        sweep.check();
+        if (needsOnePass
+                && (sweep.stopsAtFirst
+                        || files.stream().allMatch(file -> file.variants().size() == 1))) {
+            throw BadInputException.in(
+                    "--any-pass",
+                    "this option needs a run of each of several values",
+                    "add --vary KEY=FROM..TO, and omit --stop-at-first");
+        }
+        if (!metrics.isEmpty()) {
+            new MetricSelection(metrics).requireAmong(possibleMetrics(files), "--metric");
+        }
+    }
+
     /** The events of a run already record the faults that nodes log. */
     static void silenceNodes() {
         if (System.getProperty(LOG) == null) {
@@ -284,10 +288,10 @@ public final class RunCommand implements Callable<Integer> {
             var runs = results.stream()
                     .filter(variant -> variant.folder().file().equals(file.path()))
                     .toList();
-            var own = SuiteResult.of(rows, VariantResult.warningsOf(runs), suite.interrupted(), baseline);
+            var fileResult = SuiteResult.of(rows, VariantResult.warningsOf(runs), suite.interrupted(), baseline);
             Path page = Path.of(out, FolderFiles.name(rows.get(0).scenario()), "experiment.html");
             FolderFiles.write(
-                    page, ResultsPage.html(new ResultTable(own, baseline, new MetricSelection(metrics)), "../"));
+                    page, ResultsPage.html(new ResultTable(fileResult, baseline, new MetricSelection(metrics)), "../"));
             if (!scenarios.isSuite() || rows.size() > 1) {
                 pages.add(page);
             }

@@ -121,7 +121,10 @@ final class RunPrinter {
     }
 
     private static String status(ExpectationRun expectation) {
-        return expectation.passed() ? "ok" : expectation.failsRun() ? "FAILED" : "skipped";
+        if (expectation.passed()) {
+            return "ok";
+        }
+        return expectation.failsRun() ? "FAILED" : "skipped";
     }
 
     private String answerLine(Answer.Line line) {
@@ -185,8 +188,8 @@ final class RunPrinter {
             text.append(TextTable.of(DataTable.of(operation.sessions())
                     .text(
                             "  Peer",
-                            one -> "  " + (one.node().equals(operation.node()) ? "" : one.node() + " with ")
-                                    + one.peer())
+                            session -> "  " + (session.node().equals(operation.node()) ? "" : session.node() + " with ")
+                                    + session.peer())
                     .text("State", SessionRun::state)
                     .bytes("Received", SessionRun::bytesReceived)
                     .count("Files", SessionRun::filesReceived)

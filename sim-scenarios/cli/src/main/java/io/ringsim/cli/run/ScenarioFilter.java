@@ -37,20 +37,20 @@ final class ScenarioFilter {
 
     /** Returns the files that satisfy all options. A tag or name that matches nothing is probably a typo, and is reported. */
     List<ScenarioOptions.Loaded> select(List<ScenarioOptions.Loaded> files, Shell shell) {
-        var known = files.stream()
+        var knownTags = files.stream()
                 .flatMap(file -> file.experiment().first().tags().stream())
                 .distinct()
                 .sorted()
                 .toList();
         var problems = new Problems();
         tags.stream()
-                .filter(tag -> !known.contains(tag))
+                .filter(tag -> !knownTags.contains(tag))
                 .forEach(tag -> problems.error(
                         Source.of("--tag", ""),
                         "no scenario has the tag '" + tag + "'",
-                        known.isEmpty() ? "add tags: [" + tag + "] to a file" : Suggestion.remedy(tag, known)));
+                        knownTags.isEmpty() ? "add tags: [" + tag + "] to a file" : Suggestion.remedy(tag, knownTags)));
         excluded.stream()
-                .filter(tag -> !known.contains(tag))
+                .filter(tag -> !knownTags.contains(tag))
                 .forEach(tag -> shell.printErr("--exclude-tag: warning: no scenario has the tag '" + tag + "'"));
         names.stream()
                 .filter(name -> files.stream().noneMatch(file -> matches(name, file)))

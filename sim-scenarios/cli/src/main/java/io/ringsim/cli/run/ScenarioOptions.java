@@ -110,9 +110,9 @@ final class ScenarioOptions {
             }
         }
         shell.warn(List.copyOf(warnings));
-        var all = new Problems();
-        errors.stream().map(ScenarioOptions::suggestingVary).forEach(all::add);
-        all.throwIfAny();
+        var problems = new Problems();
+        errors.stream().map(ScenarioOptions::suggestingVary).forEach(problems::add);
+        problems.throwIfAny();
         var loaded = new ArrayList<Loaded>();
         naming.unique().forEach((file, name) -> {
             var experiment = Objects.requireNonNull(experiments.get(file)).map(scenario -> scenario.withName(name));
@@ -162,18 +162,20 @@ final class ScenarioOptions {
 
     private VariantFolder folder(Path out, String file, Variant variant, SeedRange range) {
         String name = variant.scenario().name();
-        var all = new ArrayList<>(settings);
+        var combinedSettings = new ArrayList<>(settings);
         variant.settings().stream()
                 .filter(setting -> !settings.contains(setting))
-                .forEach(all::add);
+                .forEach(combinedSettings::add);
         String command = StoredRun.launcher() + " run " + ShellWord.quoted(file)
-                + all.stream()
+                + combinedSettings.stream()
                         .map(setting -> " --set " + ShellWord.quoted(setting))
-                        .collect(Collectors.joining()) + (until.isEmpty() ? "" : " --until " + ShellWord.quoted(until))
+                        .collect(Collectors.joining())
+                + (until.isEmpty() ? "" : " --until " + ShellWord.quoted(until))
                 + StoredRun.pluginOptions();
 
-        String directory =
-                all.isEmpty() ? variantOfLock(Path.of(file)) : FolderFiles.variantName(all, variant.scenario());
+        String directory = combinedSettings.isEmpty()
+                ? variantOfLock(Path.of(file))
+                : FolderFiles.variantName(combinedSettings, variant.scenario());
         return new VariantFolder(
                 PlatformFiles.withSlashes(Path.of(file).normalize()),
                 variant,

@@ -83,33 +83,33 @@ public final class ShrinkCommand implements Callable<Integer> {
         try (var interrupt = Interrupt.watch()) {
             var worlds = new TrialExecutor(shell.runner(), jobs, interrupt::isRequested);
             var line = new ShrinkProgress(shell, style, original.name());
-            Optional<Shrinker.Progress> found = Shrinker.shrink(original, worlds, line);
+            Optional<Shrinker.Progress> shrunk = Shrinker.shrink(original, worlds, line);
             line.clear();
-            if (found.isEmpty()) {
+            if (shrunk.isEmpty()) {
                 shell.printErr("The scenario no longer fails. To see what changed, run: ringsim replay "
                         + ShellWord.quoted(run) + StoredRun.pluginOptions());
                 return interrupt.isRequested() ? ExitCode.INTERRUPTED : ExitCode.NOT_DETERMINISTIC;
             }
-            write(original, found.get(), target);
+            write(original, shrunk.get(), target);
             return interrupt.isRequested() ? ExitCode.INTERRUPTED : ExitCode.OK;
         }
     }
 
-    private void write(Scenario original, Shrinker.Progress found, Path target) {
-        Scenario small = found.scenario()
+    private void write(Scenario original, Shrinker.Progress smallest, Path target) {
+        Scenario small = smallest.scenario()
                 .withName(
                         ScenarioReader.nameOf(target).equals("shrunk")
                                 ? original.name() + "-shrunk"
                                 : ScenarioReader.nameOf(target));
-        String reason = found.failure().reason();
-        String summary = found.failure().summary();
+        String reason = smallest.failure().reason();
+        String summary = smallest.failure().summary();
         Outputs.write(
                 target, "# Fails: " + summary.lines().findFirst().orElse("") + "\n" + BriefScenario.write(small), true);
         if (output.format() == Format.TEXT) {
             shell.out()
                     .print("Shrunk from " + describeSize(original) + " to " + describeSize(small) + ", in "
-                            + Amounts.count(found.runs(), "run")
-                            + ".\n" + describeExcluded(found) + "seed " + small.seed() + ": failed, " + summary
+                            + Amounts.count(smallest.runs(), "run")
+                            + ".\n" + describeExcluded(smallest) + "seed " + small.seed() + ": failed, " + summary
                             + "\nreproduce with " + StoredRun.launcher() + " run "
                             + StoredRun.quoted(target) + StoredRun.pluginOptions()
                             + "\n");
@@ -131,20 +131,20 @@ public final class ShrinkCommand implements Callable<Integer> {
                 target.toString(),
                 small.seed(),
                 reason,
-                found.runs(),
+                smallest.runs(),
                 original.timeline().size(),
                 small.timeline().size(),
                 original.ring().nodes().size(),
                 small.ring().nodes().size(),
-                found.excluded());
+                smallest.excluded());
         shell.out().print(output.format().json(shrunk));
     }
 
-    private static String describeExcluded(Shrinker.Progress found) {
-        return found.excluded().isEmpty()
+    private static String describeExcluded(Shrinker.Progress shrunk) {
+        return shrunk.excluded().isEmpty()
                 ? ""
                 : "Not tried, because they could fail without a bug: smaller scenarios in which "
-                        + String.join(", or ", found.excluded()) + ".\n";
+                        + String.join(", or ", shrunk.excluded()) + ".\n";
     }
 
     static String describeSize(Scenario scenario) {

@@ -53,12 +53,12 @@ final class StartupTrace implements RunListener, RingObserver {
         if (!Replays.observe(shell, run, stored, scenario, trace)) {
             return ExitCode.INTERRUPTED;
         }
-        var known = new TreeSet<String>();
-        trace.latest.keySet().forEach(node -> known.add(node.value()));
+        var nodeNames = new TreeSet<String>();
+        trace.latest.keySet().forEach(node -> nodeNames.add(node.value()));
         for (var node : nodes) {
-            if (!known.contains(node)) {
+            if (!nodeNames.contains(node)) {
                 throw BadInputException.in(
-                        "SUBJECT", "no node " + node + " starts in this run", Suggestion.remedy(node, known));
+                        "SUBJECT", "no node " + node + " starts in this run", Suggestion.remedy(node, nodeNames));
             }
         }
         var selected = trace.starts.stream()
@@ -93,7 +93,7 @@ final class StartupTrace implements RunListener, RingObserver {
     }
 
     private void print(Shell shell, List<Start> selected, Duration until, Format format) {
-        var all = selected.stream()
+        var sortedRows = selected.stream()
                 .sorted(Comparator.comparing(
                                 (Start start) -> start.steps().get(0).ended())
                         .thenComparing(Start::node))
@@ -106,13 +106,15 @@ final class StartupTrace implements RunListener, RingObserver {
                                 entry.duration(),
                                 entry.detail())))
                 .toList();
-        var rows = all.stream().filter(row -> row.ended().compareTo(until) <= 0).toList();
+        var rows = sortedRows.stream()
+                .filter(row -> row.ended().compareTo(until) <= 0)
+                .toList();
         record Document(String schema, List<Row> steps) {}
         Printout.of(table(rows))
                 .withDocument(() -> new Document("ringsim/trace-startup/1", rows))
                 .print(shell, format);
-        if (rows.size() < all.size()) {
-            shell.printErr("Omitted " + Amounts.count(all.size() - rows.size(), "step") + " after --until.");
+        if (rows.size() < sortedRows.size()) {
+            shell.printErr("Omitted " + Amounts.count(sortedRows.size() - rows.size(), "step") + " after --until.");
         }
         for (var start : selected) {
             var last = start.steps().get(start.steps().size() - 1).step();

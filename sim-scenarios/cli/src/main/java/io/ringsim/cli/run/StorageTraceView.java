@@ -57,16 +57,16 @@ record StorageTraceView(Shell shell, Format format, String run) {
     }
 
     private static NodeId node(String name, Scenario scenario, StoredRun stored) {
-        var known = new TreeSet<String>();
-        scenario.nodes().forEach(node -> known.add(node.value()));
+        var nodeNames = new TreeSet<String>();
+        scenario.nodes().forEach(node -> nodeNames.add(node.value()));
         stored.result()
                 .operations()
-                .forEach(operation -> known.add(operation.node().value()));
-        if (!known.contains(name)) {
+                .forEach(operation -> nodeNames.add(operation.node().value()));
+        if (!nodeNames.contains(name)) {
             throw BadInputException.in(
                     "SUBJECT",
                     "--storage selects nodes, and the run has no node " + name,
-                    Suggestion.remedy(name, List.copyOf(known)));
+                    Suggestion.remedy(name, List.copyOf(nodeNames)));
         }
         return new NodeId(name);
     }

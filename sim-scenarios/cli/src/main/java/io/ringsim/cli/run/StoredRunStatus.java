@@ -66,7 +66,7 @@ public final class StoredRunStatus implements RunListener, RingObserver {
         var stored = Replays.read(run);
         var scenario = ScenarioFiles.read(stored);
         var end = stored.result().virtualTime();
-        if (time.filter(given -> given.compareTo(end) > 0).isPresent()) {
+        if (time.filter(requested -> requested.compareTo(end) > 0).isPresent()) {
             throw BadInputException.in(
                     "--at",
                     at.orElseThrow() + " is after the end of the run, " + Amounts.timestamp(end),

@@ -134,12 +134,12 @@ final class Suites {
                 .or(() -> Suggestion.closest(
                         name,
                         Stream.concat(names().stream(), suites)
-                                .filter(known -> !known.equals(name))
+                                .filter(candidate -> !candidate.equals(name))
                                 .toList()))
                 .or(() -> IN_FOLDERS.stream()
                         .filter(member -> member.startsWith(name + "/"))
                         .findFirst())
-                .map(known -> "did you mean " + known + "?")
+                .map(suggestion -> "did you mean " + suggestion + "?")
                 .orElse("ringsim suite list shows the built-in scenarios");
     }
 
@@ -162,8 +162,8 @@ final class Suites {
      * not overwrite the runs of the built-in scenario.
      */
     static String renamed(Source suite, String name) {
-        var own = NAMES.contains(name) ? "my-" + name : name;
-        return suite.text().replaceFirst("(?m)^name: .*$", "name: " + own);
+        var copyName = NAMES.contains(name) ? "my-" + name : name;
+        return suite.text().replaceFirst("(?m)^name: .*$", "name: " + copyName);
     }
 
     /** The names of the built-in scenarios, for shell completion. */

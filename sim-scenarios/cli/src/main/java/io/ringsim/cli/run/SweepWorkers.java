@@ -88,7 +88,8 @@ public final class SweepWorkers {
                     "--secret-file",
                     "a sweep and its workers need a shared secret of at least " + SharedSecret.MIN_LENGTH
                             + " random characters, on one line",
-                    "create one with head -c 24 /dev/urandom | base64, and pass it in this file or in " + SECRET);
+                    "create one with head -c 24 /dev/urandom | base64, and pass it in this file or in " + SECRET,
+                    invalid);
         }
     }
 

@@ -130,7 +130,7 @@ public final class ValidateCommand implements Callable<Integer> {
             }
         } catch (PluginException failure) {
             throw BadInputException.in(
-                    file, String.valueOf(failure.getMessage()), "correct the plug-in or its options");
+                    file, String.valueOf(failure.getMessage()), "correct the plug-in or its options", failure);
         }
     }
 

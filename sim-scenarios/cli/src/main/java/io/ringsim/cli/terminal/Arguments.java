@@ -17,9 +17,9 @@ public final class Arguments {
         try {
             return parser.apply(text);
         } catch (MalformedTextException invalid) {
-            throw BadInputException.in(option, invalid.description(), invalid.remedy());
+            throw BadInputException.in(option, invalid.description(), invalid.remedy(), invalid);
         } catch (IllegalArgumentException invalid) {
-            throw BadInputException.in(option, String.valueOf(invalid.getMessage()), "");
+            throw BadInputException.in(option, String.valueOf(invalid.getMessage()), "", invalid);
         }
     }
 }

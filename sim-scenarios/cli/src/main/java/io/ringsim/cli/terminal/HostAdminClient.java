@@ -43,12 +43,12 @@ public final class HostAdminClient {
     /**
      * Creates a client.
      *
-     * @param given {@code HOST:PORT}, or {@code https://HOST:PORT} for TLS
+     * @param hostAddress {@code HOST:PORT}, or {@code https://HOST:PORT} for TLS
      * @param trust the context for TLS; if empty, the JDK's default context is used
      */
-    HostAdminClient(String given, Optional<SSLContext> trust) {
-        this.isTls = given.startsWith(HTTPS);
-        this.address = isTls ? given.substring(HTTPS.length()) : given;
+    HostAdminClient(String hostAddress, Optional<SSLContext> trust) {
+        this.isTls = hostAddress.startsWith(HTTPS);
+        this.address = isTls ? hostAddress.substring(HTTPS.length()) : hostAddress;
         this.trust = trust;
         if (!address.matches("[^\\s/:]+:\\d{1,5}") || port(address) > MAX_PORT) {
             throw BadInputException.in(
@@ -114,7 +114,9 @@ public final class HostAdminClient {
         } catch (IOException failed) {
             throw noResponse(failed);
         } catch (InterruptedException stopped) {
-            throw noResponse(new InterruptedIOException("interrupted while waiting"));
+            var interrupted = new InterruptedIOException("interrupted while waiting");
+            interrupted.initCause(stopped);
+            throw noResponse(interrupted);
         }
     }
 
@@ -143,12 +145,16 @@ public final class HostAdminClient {
 
     private UncheckedIOException noResponse(IOException failed) {
         var reason = failed.getMessage() == null ? "connection refused" : failed.getMessage();
-        var remedy = failed instanceof SSLException
-                ? "check that the host has admin.tls, with a certificate for this address that --trust covers"
-                : isTls || failed instanceof ConnectException
-                        ? "check that the host is running"
-                        : "check that the host is running and that this is its admin port, and use --trust if it has admin.tls";
-        return new UncheckedIOException("no response from " + address + " (" + reason + "); " + remedy, failed);
+        return new UncheckedIOException("no response from " + address + " (" + reason + "); " + remedy(failed), failed);
+    }
+
+    private String remedy(IOException failed) {
+        if (failed instanceof SSLException) {
+            return "check that the host has admin.tls, with a certificate for this address that --trust covers";
+        }
+        return isTls || failed instanceof ConnectException
+                ? "check that the host is running"
+                : "check that the host is running and that this is its admin port, and use --trust if it has admin.tls";
     }
 
     public static String encoded(String text) {

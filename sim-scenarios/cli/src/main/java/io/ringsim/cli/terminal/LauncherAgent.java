@@ -17,8 +17,8 @@ public final class LauncherAgent {
     private LauncherAgent() {}
 
     /** Called by {@code java -jar} before {@code main}. */
-    public static void agentmain(String arguments, Instrumentation given) {
-        instrumentation = given;
+    public static void agentmain(String arguments, Instrumentation provided) {
+        instrumentation = provided;
     }
 
     /** Installs the agent if the scenario needs it, and returns the scenario. */

@@ -52,7 +52,7 @@ public final class TrustOption {
             return Tls.trusting(file);
         } catch (IOException unreadable) {
             throw BadInputException.in(
-                    source, String.valueOf(unreadable.getMessage()), "specify a PEM file of certificates");
+                    source, String.valueOf(unreadable.getMessage()), "specify a PEM file of certificates", unreadable);
         }
     }
 }

@@ -58,14 +58,14 @@ final class ArteryAssociations {
      * the host was down.
      */
     void reconnectIfRestarted(UniqueAddress peer) {
-        var known = Objects.requireNonNull(byAddress.get()).get(peer.address());
-        if (known.isEmpty()) {
+        var association = Objects.requireNonNull(byAddress.get()).get(peer.address());
+        if (association.isEmpty()) {
             return;
         }
-        var previous = known.get().associationState().uniqueRemoteAddress();
+        var previous = association.get().associationState().uniqueRemoteAddress();
         if (previous.isDefined() && !previous.get().equals(peer)) {
-            call(known.get(), "abortQuarantined");
-            restartControlStream(known.get());
+            call(association.get(), "abortQuarantined");
+            restartControlStream(association.get());
         }
     }
 

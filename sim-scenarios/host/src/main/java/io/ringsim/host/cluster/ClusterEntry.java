@@ -203,11 +203,11 @@ final class ClusterEntry {
      */
     private Optional<HostGreeting> guide() {
         return peers.ofThisRing()
-                .filter(theirs -> !theirs.members().isEmpty())
-                .filter(theirs -> founder.hasMembers()
-                        || (theirs.standing() == Standing.SERVING
-                                && !theirs.ring().isEmpty()))
-                .filter(theirs -> !peers.isMember() || theirs.counts(peers.process()))
+                .filter(greeting -> !greeting.members().isEmpty())
+                .filter(greeting -> founder.hasMembers()
+                        || (greeting.standing() == Standing.SERVING
+                                && !greeting.ring().isEmpty()))
+                .filter(greeting -> !peers.isMember() || greeting.counts(peers.process()))
                 .max(Comparator.comparingInt(HostGreeting::reachable));
     }
 
@@ -216,8 +216,8 @@ final class ClusterEntry {
         if (clock.now().compareTo(nextJoin) >= 0) {
             nextJoin = clock.now().plus(JOIN_RETRY);
             var hosts = peers.ofThisRing()
-                    .filter(theirs -> guide.counts(theirs.from()) && theirs.counts(guide.from()))
-                    .map(theirs -> peers.akkaAddress(theirs.from()))
+                    .filter(greeting -> guide.counts(greeting.from()) && greeting.counts(guide.from()))
+                    .map(greeting -> peers.akkaAddress(greeting.from()))
                     .toList();
             peers.cluster().manager().tell(new JoinSeedNodes(hosts));
         }
@@ -234,7 +234,8 @@ final class ClusterEntry {
             return place >= 0 && waited.compareTo(ALONE_AFTER.multipliedBy(place + 1L)) >= 0;
         }
         var first = peers.ofThisRing().filter(HostGreeting::hasMembers).findFirst();
-        if (first.filter(theirs -> theirs.from().compareTo(peers.self()) < 0).isPresent()) {
+        if (first.filter(greeting -> greeting.from().compareTo(peers.self()) < 0)
+                .isPresent()) {
             return false;
         }
         // The last greeting of a founder that still shows its proposal is out of date: it may have a cluster by now.
@@ -258,7 +259,7 @@ final class ClusterEntry {
             return joining;
         }
         var foreign = heard.greetings()
-                .filter(theirs -> theirs.excludes(founder.ring()) && theirs.counts(peers.process()))
+                .filter(greeting -> greeting.excludes(founder.ring()) && greeting.counts(peers.process()))
                 .findFirst();
         if (foreign.isPresent()) {
             if (settings.isGuest()) {
@@ -292,16 +293,16 @@ final class ClusterEntry {
             return;
         }
         var named = heard.greetings()
-                .filter(theirs ->
-                        theirs.counts(peers.process()) && !theirs.ring().isEmpty())
+                .filter(greeting ->
+                        greeting.counts(peers.process()) && !greeting.ring().isEmpty())
                 .findFirst();
         var absent = foundingRule().seeds();
-        int all = absent.size();
+        int namedCount = absent.size();
         absent.removeAll(peers.otherMembers());
         absent.remove(peers.self());
         if (named.isPresent()) {
             founder.settle(named.get().ring());
-        } else if (peers.isOldest() && hasHadTimeToHear() && absent.size() * 2 < Math.max(1, all)) {
+        } else if (peers.isOldest() && hasHadTimeToHear() && absent.size() * 2 < Math.max(1, namedCount)) {
             founder.rename();
         }
     }

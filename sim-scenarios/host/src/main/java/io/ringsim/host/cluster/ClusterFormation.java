@@ -273,7 +273,7 @@ public final class ClusterFormation {
         return inAnyState(nodes, this::entering)
                 .onMessageEquals(Tick.INSTANCE, () -> onTickEntering(nodes))
                 .onMessage(SeedList.Lookup.class, lookup -> resolve(lookup) ? onTickEntering(nodes) : Behaviors.same())
-                .onMessage(HostGreeting.class, theirs -> onGreetingEntering(theirs, nodes))
+                .onMessage(HostGreeting.class, greeting -> onGreetingEntering(greeting, nodes))
                 .build();
     }
 
@@ -282,7 +282,7 @@ public final class ClusterFormation {
         return inAnyState(nodes, this::joined)
                 .onMessageEquals(Tick.INSTANCE, () -> onTickJoined(nodes))
                 .onMessage(SeedList.Lookup.class, lookup -> resolve(lookup) ? onTickJoined(nodes) : Behaviors.same())
-                .onMessage(HostGreeting.class, theirs -> onGreetingJoined(theirs, nodes))
+                .onMessage(HostGreeting.class, greeting -> onGreetingJoined(greeting, nodes))
                 .build();
     }
 
@@ -369,17 +369,17 @@ public final class ClusterFormation {
         recipients.forEach(other -> greet(other, true, "", nodes));
     }
 
-    private Behavior<Command> onGreetingEntering(HostGreeting theirs, Nodes nodes) {
-        boolean hasJoined = accept(theirs, nodes) && enter(nodes);
-        answer(theirs, nodes);
+    private Behavior<Command> onGreetingEntering(HostGreeting greeting, Nodes nodes) {
+        boolean hasJoined = accept(greeting, nodes) && enter(nodes);
+        answer(greeting, nodes);
         return hasJoined ? joined(nodes) : Behaviors.same();
     }
 
-    private Behavior<Command> onGreetingJoined(HostGreeting theirs, Nodes nodes) {
-        if (accept(theirs, nodes)) {
+    private Behavior<Command> onGreetingJoined(HostGreeting greeting, Nodes nodes) {
+        if (accept(greeting, nodes)) {
             savePeers(nodes, founder.offer());
         }
-        answer(theirs, nodes);
+        answer(greeting, nodes);
         return Behaviors.same();
     }
 
@@ -440,9 +440,9 @@ public final class ClusterFormation {
         if (!peers.settings().isGuest() && peers.isMember()) {
             unreachable.check(nodes.ring().view(), clock.now());
             peers.cluster().state().getMembers().forEach(conflicts::rejoinIfPredecessor);
-            for (var theirs : peers.ofThisRing().toList()) {
-                if (unreachable.introduceIfUnknown(theirs)) {
-                    greet(theirs.from(), false, "", nodes);
+            for (var peerGreeting : peers.ofThisRing().toList()) {
+                if (unreachable.introduceIfUnknown(peerGreeting)) {
+                    greet(peerGreeting.from(), false, "", nodes);
                 }
             }
         }
@@ -456,42 +456,43 @@ public final class ClusterFormation {
         return isFirst;
     }
 
-    private boolean hasNoPeerAddress(HostGreeting theirs) {
-        return !SeedList.isAddress(theirs.from()) || theirs.from().equals(peers.self());
+    private boolean hasNoPeerAddress(HostGreeting greeting) {
+        return !SeedList.isAddress(greeting.from()) || greeting.from().equals(peers.self());
     }
 
-    private void answer(HostGreeting theirs, Nodes nodes) {
-        if (!theirs.isAnswer()) {
-            greet(theirs.from(), true, "", nodes);
+    private void answer(HostGreeting peerGreeting, Nodes nodes) {
+        if (!peerGreeting.isAnswer()) {
+            greet(peerGreeting.from(), true, "", nodes);
         }
     }
 
     /** Records a greeting. Returns false if its sender is refused, because of its format or its cluster name. */
-    private boolean accept(HostGreeting theirs, Nodes nodes) {
-        peers.seeds().alias(theirs.alias(), theirs.from());
-        var own = greeting(theirs.from(), true, "", nodes);
-        var refusal = theirs.formatConflictWith(own).or(() -> theirs.nameConflictWith(own));
+    private boolean accept(HostGreeting peerGreeting, Nodes nodes) {
+        peers.seeds().alias(peerGreeting.alias(), peerGreeting.from());
+        var localGreeting = greeting(peerGreeting.from(), true, "", nodes);
+        var refusal =
+                peerGreeting.formatConflictWith(localGreeting).or(() -> peerGreeting.nameConflictWith(localGreeting));
         if (refusal.isEmpty()) {
-            peers.heard().add(theirs, clock.now());
-            conflicts.compareWith(theirs, own);
-            compareRunTimes(theirs, nodes);
-        } else if (peers.heard().refuse(theirs.from(), refusal.get(), clock.now())) {
+            peers.heard().add(peerGreeting, clock.now());
+            conflicts.compareWith(peerGreeting, localGreeting);
+            compareRunTimes(peerGreeting, nodes);
+        } else if (peers.heard().refuse(peerGreeting.from(), refusal.get(), clock.now())) {
             context.getLog().error("refusing a host: {}", refusal.get());
         }
         return refusal.isEmpty();
     }
 
-    private void compareRunTimes(HostGreeting theirs, Nodes nodes) {
-        if (theirs.standing() == Standing.SERVING && !theirs.excludes(founder.ring())) {
-            theirs.process().ifPresent(process -> {
+    private void compareRunTimes(HostGreeting greeting, Nodes nodes) {
+        if (greeting.standing() == Standing.SERVING && !greeting.excludes(founder.ring())) {
+            greeting.process().ifPresent(process -> {
                 // A process that was paused does not ask for a report, as one that starts does.
-                if (theirs.isAnswer() && peers.runTimes().isReturning(process, theirs.runTimes())) {
-                    greet(theirs.from(), true, "", nodes);
+                if (greeting.isAnswer() && peers.runTimes().isReturning(process, greeting.runTimes())) {
+                    greet(greeting.from(), true, "", nodes);
                 }
-                peers.runTimes().onServing(process, theirs.runTimes());
+                peers.runTimes().onServing(process, greeting.runTimes());
             });
         }
-        var absence = peers.runTimes().absence(theirs.runTimes());
+        var absence = peers.runTimes().absence(greeting.runTimes());
         if (!absence.equals(Absent.NONE)) {
             host.tell(absence);
         }
@@ -556,7 +557,7 @@ public final class ClusterFormation {
     }
 
     private void greetHeard(Nodes nodes) {
-        peers.heard().greetings().forEach(theirs -> greet(theirs.from(), false, "", nodes));
+        peers.heard().greetings().forEach(peerGreeting -> greet(peerGreeting.from(), false, "", nodes));
     }
 
     /** Sends a greeting, unless it would hide that this host has just started a cluster. */
@@ -587,11 +588,18 @@ public final class ClusterFormation {
                 reachable,
                 peers.settings().cluster(),
                 founder.ring(),
-                nodes.isServing() ? Standing.SERVING : founder.hasMembers() ? Standing.MEMBER : Standing.NEW,
+                standing(nodes),
                 peers.known().addresses().contains(recipient),
                 founder.offer(),
                 RingFormat.supported(),
                 nodes.ring().format(),
                 peers.runTimes().reportFor(peers.heard().directoryIdOf(recipient)));
+    }
+
+    private Standing standing(Nodes nodes) {
+        if (nodes.isServing()) {
+            return Standing.SERVING;
+        }
+        return founder.hasMembers() ? Standing.MEMBER : Standing.NEW;
     }
 }

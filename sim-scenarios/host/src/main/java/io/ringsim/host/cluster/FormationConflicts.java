@@ -73,13 +73,13 @@ final class FormationConflicts {
     boolean refusesForeignSeed() {
         var foreign = peers.heard()
                 .greetings()
-                .filter(theirs ->
-                        theirs.excludes(ring()) && !peers.known().addresses().contains(theirs.from()))
-                .filter(theirs -> peers.seeds().hosts().contains(theirs.from()) || theirs.counts(peers.process()))
+                .filter(greeting ->
+                        greeting.excludes(ring()) && !peers.known().addresses().contains(greeting.from()))
+                .filter(greeting -> peers.seeds().hosts().contains(greeting.from()) || greeting.counts(peers.process()))
                 .findFirst()
                 .filter(any -> peers.ofThisRing().noneMatch(HostGreeting::hasMembers));
-        foreign.ifPresent(theirs ->
-                refuse(peers.differentRings(theirs) + "; give this host the seeds of its own ring" + TO_JOIN));
+        foreign.ifPresent(greeting ->
+                refuse(peers.differentRings(greeting) + "; give this host the seeds of its own ring" + TO_JOIN));
         return foreign.isPresent();
     }
 
@@ -90,10 +90,10 @@ final class FormationConflicts {
     void yieldToOtherRing(Duration upSince) {
         var foreign = peers.heard()
                 .greetings()
-                .filter(theirs -> theirs.excludes(ring()))
+                .filter(greeting -> greeting.excludes(ring()))
                 .toList();
         boolean prevails = foreign.size() > peers.otherHosts().size() + 1
-                || foreign.stream().anyMatch(theirs -> theirs.standing() == Standing.SERVING);
+                || foreign.stream().anyMatch(greeting -> greeting.standing() == Standing.SERVING);
         if (prevails && clock.now().minus(upSince).compareTo(CERTAIN_AFTER) >= 0) {
             refuse(peers.differentRings(foreign.get(0)) + "; restore this host's own data-directory" + TO_JOIN);
         }
@@ -112,22 +112,24 @@ final class FormationConflicts {
     }
 
     /** Only a restart ends a quarantine. If it is mutual, the side that reaches no majority restarts first. */
-    void onQuarantined(QuarantinedBy other, HostGreeting own) {
+    void onQuarantined(QuarantinedBy other, HostGreeting localGreeting) {
         if (!peers.settings().isGuest() && peers.otherMembers().contains(other.from())) {
 
-            boolean isMajority = 2 * own.reachable() > own.members().size();
+            boolean isMajority =
+                    2 * localGreeting.reachable() > localGreeting.members().size();
             rejoinOnceCertain(
                     other.from() + " has quarantined this host", isMajority ? LAST_RESORT_AFTER : CERTAIN_AFTER);
         }
     }
 
     /** Checks whether the sender of a greeting has another ring, or another cluster of this ring. */
-    void compareWith(HostGreeting theirs, HostGreeting own) {
-        if (theirs.excludes(ring())) {
-            onOtherRing(theirs);
+    void compareWith(HostGreeting peerGreeting, HostGreeting localGreeting) {
+        if (peerGreeting.excludes(ring())) {
+            onOtherRing(peerGreeting);
             return;
-        } else if (peers.runTimes().isOldCopy(theirs.runTimes())) {
-            refuse("the data directory of this host is an old copy, and lacks acknowledged writes: " + theirs.from()
+        } else if (peers.runTimes().isOldCopy(peerGreeting.runTimes())) {
+            refuse("the data directory of this host is an old copy, and lacks acknowledged writes: "
+                    + peerGreeting.from()
                     + " has seen the host run on a later state. Start it on its latest directory, or empty its directories and"
                     + " replace its nodes. To start without the lost writes instead, create the file accept-directories in the"
                     + " data directory, and then repair the nodes");
@@ -138,23 +140,29 @@ final class FormationConflicts {
 
         // A host that started a cluster while another cluster admitted it is listed by both, but is a member of only
         // one.
-        boolean isSameCluster = theirs.counts(peers.process()) && own.countsSenderOf(theirs);
-        if (isSameCluster || own.members().isEmpty() || theirs.members().isEmpty()) {
+        boolean isSameCluster = peerGreeting.counts(peers.process()) && localGreeting.countsSenderOf(peerGreeting);
+        if (isSameCluster
+                || localGreeting.members().isEmpty()
+                || peerGreeting.members().isEmpty()) {
             return;
         }
         // Lists with common members come from one cluster. If only one host lists the other, then the other was
         // removed, or its join is still spreading. A removed host can reach all members, but none of them accepts
         // its gossip.
-        boolean hasCommonMembers =
-                own.members().stream().filter(theirs.members()::contains).count() > 1;
-        boolean isOneSided = hasCommonMembers && own.countsSenderOf(theirs) != theirs.counts(peers.process());
+        boolean hasCommonMembers = localGreeting.members().stream()
+                        .filter(peerGreeting.members()::contains)
+                        .count()
+                > 1;
+        boolean isOneSided =
+                hasCommonMembers && localGreeting.countsSenderOf(peerGreeting) != peerGreeting.counts(peers.process());
         boolean yields = isOneSided
-                ? !theirs.counts(peers.process())
-                        && peers.cluster().state().getSeenBy().size() <= theirs.reachable()
-                : own.yieldsTo(theirs);
+                ? !peerGreeting.counts(peers.process())
+                        && peers.cluster().state().getSeenBy().size() <= peerGreeting.reachable()
+                : localGreeting.yieldsTo(peerGreeting);
         if (yields) {
             rejoinOnceCertain(
-                    theirs.from() + " is in another cluster of this ring, with " + theirs.reachable() + " hosts",
+                    peerGreeting.from() + " is in another cluster of this ring, with " + peerGreeting.reachable()
+                            + " hosts",
                     hasCommonMembers ? LAST_RESORT_AFTER : CERTAIN_AFTER);
         }
     }
@@ -163,24 +171,24 @@ final class FormationConflicts {
      * A sole seed that has lost its directory founds a ring if no other host runs. It gives way when the hosts with the data
      * return, unless it has met more hosts since.
      */
-    private void onOtherRing(HostGreeting theirs) {
+    private void onOtherRing(HostGreeting greeting) {
         boolean isSoleFounder = peers.founder()
                 .accepted()
-                .filter(own -> own.founders().size() == 1)
+                .filter(proposal -> proposal.founders().size() == 1)
                 .isPresent();
         boolean isSmaller = peers.known().addresses().isEmpty()
-                || (isSoleFounder && peers.known().addresses().size() < theirs.reachable());
-        if (theirs.remembersRecipient() && theirs.hasMembers() && isSmaller) {
-            refuse(peers.differentRings(theirs)
+                || (isSoleFounder && peers.known().addresses().size() < greeting.reachable());
+        if (greeting.remembersRecipient() && greeting.hasMembers() && isSmaller) {
+            refuse(peers.differentRings(greeting)
                     + ", and had a host at this address. If this host lost its data directory,"
                     + " start it with a new data-directory and with ringsim.host.replace; the current directory has"
                     + " only what clients wrote since. Otherwise remove this address from the seeds of that ring");
-        } else if (otherRings.size() < OTHER_RINGS_MAX && otherRings.add(theirs.ring())) {
+        } else if (otherRings.size() < OTHER_RINGS_MAX && otherRings.add(greeting.ring())) {
             context.getLog()
                     .error(
                             "{}: the rings stay separate. Give each ring its own seeds. To move a host to the other"
                                     + " ring, give it a new data-directory, and keep the old one",
-                            peers.differentRings(theirs));
+                            peers.differentRings(greeting));
         }
     }
 

@@ -51,7 +51,7 @@ record FormationPeers(
         boolean isApplication = settings.isGuest() || !akkaSeeds.isEmpty() || ownSeeds.isEmpty();
         var self = SeedList.addressOf(process.address());
         var seeds = new SeedList(isApplication ? akkaSeeds : ownSeeds, self);
-        var known = new KnownHosts(disk);
+        var knownHosts = new KnownHosts(disk);
         var runTimes = new RunTimes(
                 disk, settings.name(), Long.toHexString(random.fork("run times").nextLong()));
         return new FormationPeers(
@@ -61,7 +61,7 @@ record FormationPeers(
                 self,
                 founder,
                 seeds,
-                known,
+                knownHosts,
                 new HeardHosts(),
                 runTimes,
                 isApplication);
@@ -95,15 +95,15 @@ record FormationPeers(
                         || !state.getSeenBy().contains(member.address())));
         if (isSearching) {
             recipients.addAll(members);
-            heard.greetings().forEach(theirs -> recipients.add(theirs.from()));
+            heard.greetings().forEach(greeting -> recipients.add(greeting.from()));
         }
         return recipients;
     }
 
     private boolean lacksRing(String member) {
         return heard.greetings()
-                .anyMatch(
-                        theirs -> theirs.from().equals(member) && theirs.ring().isEmpty());
+                .anyMatch(greeting ->
+                        greeting.from().equals(member) && greeting.ring().isEmpty());
     }
 
     /** Returns the other hosts that this one looks for. The known hosts find a cluster that has a seed by themselves. */
@@ -141,14 +141,14 @@ record FormationPeers(
     Collection<String> otherHosts() {
         return settings.isGuest()
                 ? ofThisRing()
-                        .filter(theirs -> !theirs.ring().isEmpty())
+                        .filter(greeting -> !greeting.ring().isEmpty())
                         .map(HostGreeting::from)
                         .toList()
                 : otherMembers();
     }
 
     Stream<HostGreeting> ofThisRing() {
-        return heard.greetings().filter(theirs -> !theirs.excludes(founder.ring()));
+        return heard.greetings().filter(greeting -> !greeting.excludes(founder.ring()));
     }
 
     /** Without downing, one unreachable member keeps every new member of an application's cluster weakly up. */
@@ -162,10 +162,10 @@ record FormationPeers(
     }
 
     boolean isOldest() {
-        var own = cluster.selfMember();
+        var selfMember = cluster.selfMember();
         for (var member : cluster.state().getMembers()) {
             boolean isHost = !settings.isGuest() || heard.contains(SeedList.addressOf(member.address()));
-            if (isHost && !member.equals(own) && member.isOlderThan(own)) {
+            if (isHost && !member.equals(selfMember) && member.isOlderThan(selfMember)) {
                 return false;
             }
         }
@@ -181,8 +181,8 @@ record FormationPeers(
                 Integer.parseInt(other.substring(colon + 1)));
     }
 
-    String differentRings(HostGreeting theirs) {
-        return "the directory of this host belongs to the ring " + founder.ring() + ", but " + theirs.from()
-                + " belongs to the ring " + theirs.ring() + ", which has the same cluster-name";
+    String differentRings(HostGreeting greeting) {
+        return "the directory of this host belongs to the ring " + founder.ring() + ", but " + greeting.from()
+                + " belongs to the ring " + greeting.ring() + ", which has the same cluster-name";
     }
 }

@@ -45,7 +45,7 @@ final class FoundingRound {
         var founded = founder.accepted()
                 .map(FoundingProposal::ring)
                 .filter(ring ->
-                        heard.greetings().anyMatch(theirs -> theirs.ring().equals(ring)));
+                        heard.greetings().anyMatch(greeting -> greeting.ring().equals(ring)));
         if (founded.isPresent()) {
             founder.settle(founded.get());
             return Optional.empty();
@@ -79,7 +79,7 @@ final class FoundingRound {
     /** Returns why no ring may be founded, whatever the number of hosts. */
     private Optional<String> veto() {
         witness = heard.greetings()
-                .filter(theirs -> theirs.hasMembers() || !theirs.ring().isEmpty())
+                .filter(greeting -> greeting.hasMembers() || !greeting.ring().isEmpty())
                 .map(HostGreeting::from)
                 .findFirst()
                 .or(() -> witness);
@@ -87,16 +87,17 @@ final class FoundingRound {
                         + " belongs to it, and this host joins once a host with data serves")
                 .or(heard::refusal)
                 .or(() -> heard.greetings()
-                        .filter(theirs -> theirs.offer().isEmpty())
+                        .filter(greeting -> greeting.offer().isEmpty())
                         .map(
-                                theirs -> theirs.from() + " is set to replace nodes, so the ring exists already; start"
-                                        + " the hosts that have its data. If the ring was never founded, unset ringsim.host.replace there")
+                                greeting ->
+                                        greeting.from() + " is set to replace nodes, so the ring exists already; start"
+                                                + " the hosts that have its data. If the ring was never founded, unset ringsim.host.replace there")
                         .findFirst());
     }
 
     private SortedMap<String, FoundingOffer> met() {
         var met = heard.offers();
-        founder.offer().ifPresent(own -> met.put(self, own));
+        founder.offer().ifPresent(localOffer -> met.put(self, localOffer));
         return met;
     }
 

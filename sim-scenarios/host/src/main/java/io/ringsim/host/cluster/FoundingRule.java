@@ -52,14 +52,21 @@ record FoundingRule(
         int required = Math.max(hosts(), needed);
         if (counted < required) {
             return Optional.of(counted + " of " + required + " hosts have met"
-                    + (missing.isEmpty() ? "" : ", and these seeds are missing: " + String.join(", ", missing))
-                    + (isGuest && !missing.isEmpty() ? "; if they run no host, set ringsim.host.initial-hosts" : "")
+                    + describeMissing(missing)
                     + "; to found a new ring without waiting, " + init);
         }
         if (proposer(met).isEmpty()) {
             return Optional.of("none of the hosts that have met is a seed: " + names(met));
         }
         return conflict(founders(met));
+    }
+
+    private String describeMissing(SortedSet<String> missingSeeds) {
+        if (missingSeeds.isEmpty()) {
+            return "";
+        }
+        return ", and these seeds are missing: " + String.join(", ", missingSeeds)
+                + (isGuest ? "; if they run no host, set ringsim.host.initial-hosts" : "");
     }
 
     private int hosts() {
@@ -114,13 +121,7 @@ record FoundingRule(
                 if (!nodes.add(node.name())) {
                     problems.add("two hosts have a node " + node.name() + "; give each host its own name");
                 }
-                for (var token : node.tokens()) {
-                    var owner = owners.put(token, node.name());
-                    if (owner != null && !owner.equals(node.name())) {
-                        problems.add(owner + " and " + node.name() + " have the same token " + token
-                                + "; correct initial-tokens");
-                    }
-                }
+                claimTokens(node, owners, problems);
             }
         }
         if (founders.size() > 1 && String.join(" ", owners.keySet()).length() > TOKEN_CHARS_MAX) {
@@ -128,6 +129,16 @@ record FoundingRule(
                     + " found the ring with fewer nodes and add the others later");
         }
         return problems.stream().findFirst();
+    }
+
+    private static void claimTokens(FoundingNode node, SortedMap<String, String> owners, List<String> problems) {
+        for (var token : node.tokens()) {
+            var owner = owners.put(token, node.name());
+            if (owner != null && !owner.equals(node.name())) {
+                problems.add(
+                        owner + " and " + node.name() + " have the same token " + token + "; correct initial-tokens");
+            }
+        }
     }
 
     private static String names(SortedMap<String, FoundingOffer> met) {

@@ -67,7 +67,7 @@ public record FoundingState(
                     !head.get(2).equals("false"),
                     rows.size() == 1 ? Optional.empty() : Optional.of(proposal(rows.subList(1, rows.size()))));
         } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
-            throw new CorruptFileException(FILE, 0, "the file is malformed", "restore it from a backup");
+            throw new CorruptFileException(FILE, 0, "the file is malformed", "restore it from a backup", malformed);
         }
     }
 
@@ -79,7 +79,7 @@ public record FoundingState(
                             row.get(1), row.get(2), row.get(3), row.get(4), row.subList(TOKENS_FROM, row.size()), 0));
         }
         var founders = new ArrayList<FoundingHost>();
-        nodes.forEach((directory, own) -> founders.add(new FoundingHost(directory, own)));
+        nodes.forEach((directory, hostNodes) -> founders.add(new FoundingHost(directory, hostNodes)));
         return new FoundingProposal(
                 rows.get(0).get(0), Integer.parseInt(rows.get(0).get(1)), founders);
     }

@@ -212,7 +212,10 @@ final class FrameGuard extends GraphStage<FlowShape<ByteString, ByteString>> {
                     }
                 }
             }
-            var passed = isTrusted ? bytes : screen(bytes.drop(header));
+            forward(isTrusted ? bytes : screen(bytes.drop(header)));
+        }
+
+        private void forward(ByteString passed) {
             if (passed.isEmpty()) {
                 pull(in);
             } else {

@@ -35,7 +35,9 @@ final class GreetingSerializer extends SerializerWithStringManifest {
         try {
             return codec.read(HostGreeting.class, bytes);
         } catch (UnreadableException unreadable) {
-            throw new NotSerializableException("malformed HostGreeting: " + unreadable.getMessage());
+            var failure = new NotSerializableException("malformed HostGreeting: " + unreadable.getMessage());
+            failure.initCause(unreadable);
+            throw failure;
         }
     }
 }

@@ -69,7 +69,7 @@ public final class HandshakeSerializer extends SerializerWithStringManifest {
         var self = system.provider().getDefaultAddress();
         var from = request.from().address();
         if (request.to().equals(self)) {
-            ArteryAssociations.of(system).ifPresent(all -> all.reconnectIfRestarted(request.from()));
+            ArteryAssociations.of(system).ifPresent(associations -> associations.reconnectIfRestarted(request.from()));
             system.eventStream().publish(new Contacted(SeedList.addressOf(from)));
         } else if (differsOnlyInHost(request.to(), self)) {
             system.eventStream().publish(new Misaddressed(SeedList.addressOf(from), SeedList.addressOf(request.to())));

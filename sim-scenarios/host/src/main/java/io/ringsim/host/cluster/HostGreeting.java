@@ -87,10 +87,10 @@ record HostGreeting(
 
     /** Returns the name of the sender's process, or empty if it is in no cluster, or shares that with a previous incarnation. */
     Optional<String> process() {
-        var own = members.stream()
+        var senderMembers = members.stream()
                 .filter(member -> member.startsWith(from + UID_MARK))
                 .toList();
-        return own.size() == 1 ? Optional.of(own.get(0)) : Optional.empty();
+        return senderMembers.size() == 1 ? Optional.of(senderMembers.get(0)) : Optional.empty();
     }
 
     boolean hasMembers() {
@@ -103,28 +103,30 @@ record HostGreeting(
     }
 
     /** Returns why the formats of the sender and of the host with the given greeting keep them apart, or empty. */
-    Optional<String> formatConflictWith(HostGreeting own) {
-        if (agreedFormat > own.supportedFormat) {
-            return Optional.of(
-                    "this host cannot join " + from + ": " + RingFormat.refusal(agreedFormat, own.supportedFormat));
-        } else if (own.agreedFormat > supportedFormat) {
-            return Optional.of(
-                    from + " cannot join this host: " + RingFormat.refusal(own.agreedFormat, supportedFormat));
-        } else if (offer.isPresent() && own.offer.isPresent() && supportedFormat != own.supportedFormat) {
+    Optional<String> formatConflictWith(HostGreeting localGreeting) {
+        if (agreedFormat > localGreeting.supportedFormat) {
+            return Optional.of("this host cannot join " + from + ": "
+                    + RingFormat.refusal(agreedFormat, localGreeting.supportedFormat));
+        } else if (localGreeting.agreedFormat > supportedFormat) {
+            return Optional.of(from + " cannot join this host: "
+                    + RingFormat.refusal(localGreeting.agreedFormat, supportedFormat));
+        } else if (offer.isPresent()
+                && localGreeting.offer.isPresent()
+                && supportedFormat != localGreeting.supportedFormat) {
             // Each founder derives the first metadata entry, which contains the format.
             return Optional.of(from + " supports format " + supportedFormat + ", and this host format "
-                    + own.supportedFormat + "; found a ring with one release of RingSim on all hosts");
+                    + localGreeting.supportedFormat + "; found a ring with one release of RingSim on all hosts");
         }
         return Optional.empty();
     }
 
     /** Returns why the sender cannot be in the ring of the host with the given greeting, if their cluster names differ. */
-    Optional<String> nameConflictWith(HostGreeting own) {
-        boolean isSameRing = !ring.isEmpty() && ring.equals(own.ring);
-        return isSameRing || cluster.equals(own.cluster)
+    Optional<String> nameConflictWith(HostGreeting localGreeting) {
+        boolean isSameRing = !ring.isEmpty() && ring.equals(localGreeting.ring);
+        return isSameRing || cluster.equals(localGreeting.cluster)
                 ? Optional.empty()
                 : Optional.of(from + " has the cluster-name and partitioner " + cluster + ", and this host has "
-                        + own.cluster + "; correct those settings, or the seeds");
+                        + localGreeting.cluster + "; correct those settings, or the seeds");
     }
 
     /**

@@ -68,7 +68,9 @@ final class RingFounder {
     /** Returns whether the host has proposed a ring that is not founded yet. */
     boolean isProposing() {
         return state.ring().isEmpty()
-                && state.accepted().filter(own -> isOwn(own.proposer())).isPresent();
+                && state.accepted()
+                        .filter(proposal -> isOwn(proposal.proposer()))
+                        .isPresent();
     }
 
     private boolean isOwn(FoundingHost host) {
@@ -101,8 +103,9 @@ final class RingFounder {
         }
         if (state.accepted().isEmpty()) {
             var proposal = others.stream()
-                    .flatMap(offer -> offer.accepted().filter(theirs -> isFrom(offer, theirs.proposer())).stream())
-                    .filter(theirs -> theirs.names(state.directory()))
+                    .flatMap(offer ->
+                            offer.accepted().filter(peerProposal -> isFrom(offer, peerProposal.proposer())).stream())
+                    .filter(peerProposal -> peerProposal.names(state.directory()))
                     .findFirst();
             if (proposal.isPresent()) {
                 state = state.accept(disk, proposal);
@@ -112,12 +115,12 @@ final class RingFounder {
         }
     }
 
-    private boolean isUnanimous(FoundingProposal own, Collection<FoundingOffer> others) {
-        return own.founders().stream()
+    private boolean isUnanimous(FoundingProposal proposal, Collection<FoundingOffer> others) {
+        return proposal.founders().stream()
                 .allMatch(founder -> isOwn(founder)
                         || others.stream()
                                 .anyMatch(offer -> isFrom(offer, founder)
-                                        && offer.accepted().equals(Optional.of(own))));
+                                        && offer.accepted().equals(Optional.of(proposal))));
     }
 
     /**

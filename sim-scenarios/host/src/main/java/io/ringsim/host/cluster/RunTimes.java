@@ -122,11 +122,11 @@ public final class RunTimes {
     }
 
     /** Returns whether a process that has been silent serves again. The next tick ends its absence. */
-    boolean isReturning(String process, Report theirs) {
-        var peer = peers.get(theirs.id());
+    boolean isReturning(String process, Report report) {
+        var peer = peers.get(report.id());
         return peer != null
                 && !serving.containsKey(process)
-                && theirs.saved() >= peer.saved()
+                && report.saved() >= peer.saved()
                 && ticks - peer.seenAt() > SAVE_INTERVAL;
     }
 
@@ -139,45 +139,45 @@ public final class RunTimes {
     }
 
     /** Records the counter of a host that serves. Only such a host can acknowledge writes. */
-    void onServing(String process, Report theirs) {
-        var known = peers.getOrDefault(theirs.id(), new Peer(theirs.host(), 0, ticks, 0));
-        if (theirs.id().isEmpty() || theirs.saved() < known.saved()) {
+    void onServing(String process, Report report) {
+        var previous = peers.getOrDefault(report.id(), new Peer(report.host(), 0, ticks, 0));
+        if (report.id().isEmpty() || report.saved() < previous.saved()) {
             return; // An old copy that has started alone must not supersede its successor.
         }
-        peers.replaceAll((other, peer) -> peer.host().equals(theirs.host()) && !other.equals(theirs.id())
+        peers.replaceAll((other, peer) -> peer.host().equals(report.host()) && !other.equals(report.id())
                 ? new Peer(peer.host(), SUPERSEDED, peer.seenAt(), peer.withHalf())
                 : peer);
-        peers.put(theirs.id(), new Peer(theirs.host(), theirs.saved(), known.seenAt(), known.withHalf()));
-        serving.put(process, new Announcement(theirs.id(), ticks));
+        peers.put(report.id(), new Peer(report.host(), report.saved(), previous.seenAt(), previous.withHalf()));
+        serving.put(process, new Announcement(report.id(), ticks));
         if (peers.size() > PEERS_MAX) {
             peers.remove(Collections.min(
                             peers.entrySet(),
-                            Comparator.comparingLong(each -> each.getValue().seenAt()))
+                            Comparator.comparingLong(entry -> entry.getValue().seenAt()))
                     .getKey());
         }
     }
 
     /** Returns whether a report proves that this host has run on a later state of its directory. */
-    boolean isOldCopy(Report theirs) {
-        return theirs.recipientId().equals(id) && theirs.recipientSaved() > saved;
+    boolean isOldCopy(Report report) {
+        return report.recipientId().equals(id) && report.recipientSaved() > saved;
     }
 
     /**
      * Returns for how long the sender of a report has run while this host did not. A partition is no absence: each side would
      * blame itself. The tick in progress does not count.
      */
-    Absent absence(Report theirs) {
-        if (!theirs.recipientId().equals(id)) {
+    Absent absence(Report report) {
+        if (!report.recipientId().equals(id)) {
             return Absent.NONE;
         }
-        var peer = peers.get(theirs.id());
+        var peer = peers.get(report.id());
         long withoutSender = peer == null ? 0 : ticks - peer.seenAt();
-        if (theirs.withoutRecipient() <= 1) {
-            endedGaps.remove(theirs.id());
+        if (report.withoutRecipient() <= 1) {
+            endedGaps.remove(report.id());
         }
-        withoutSender += endedGaps.getOrDefault(theirs.id(), 0L);
-        long missed = Math.min(theirs.withoutRecipient(), SUPERSEDED) - withoutSender - 1;
-        return new Absent(duration(missed), duration(Math.min(missed, theirs.withHalf())));
+        withoutSender += endedGaps.getOrDefault(report.id(), 0L);
+        long missed = Math.min(report.withoutRecipient(), SUPERSEDED) - withoutSender - 1;
+        return new Absent(duration(missed), duration(Math.min(missed, report.withHalf())));
     }
 
     private static Duration duration(long ticks) {

@@ -80,9 +80,9 @@ public final class SeedList {
     /** Returns the IP addresses of a name, or none if it does not resolve. A host that has IPv4 is not counted twice. */
     private static List<InetAddress> lookUp(String address) {
         try {
-            var all = Arrays.asList(InetAddress.getAllByName(hostOf(address)));
-            boolean hasV4 = all.stream().anyMatch(Inet4Address.class::isInstance);
-            return all.stream()
+            var resolved = Arrays.asList(InetAddress.getAllByName(hostOf(address)));
+            boolean hasV4 = resolved.stream().anyMatch(Inet4Address.class::isInstance);
+            return resolved.stream()
                     .filter(ip -> !hasV4 || ip instanceof Inet4Address)
                     .distinct()
                     .toList();
@@ -97,20 +97,24 @@ public final class SeedList {
 
     /** Looks up all entries. Blocks, and may be called from any thread. */
     Lookup lookUp() {
-        var own = lookUp(self);
-        var found = new ArrayList<Contact>();
+        var localIps = lookUp(self);
+        var contacts = new ArrayList<Contact>();
         for (var entry : entries) {
             var ips = entry.equals(self) ? List.<InetAddress>of() : lookUp(entry);
             if (ips.isEmpty()) {
-                found.add(new Contact(entry, entry, ""));
+                contacts.add(new Contact(entry, entry, ""));
             }
             for (var ip : ips) {
-                boolean isSelf = own.contains(ip) && portOf(entry).equals(portOf(self));
-                var address = isSelf ? self : ips.size() == 1 ? entry : hostAt(ip) + portOf(entry);
-                found.add(new Contact(entry, address, ip.getHostAddress()));
+                boolean isSelf = localIps.contains(ip) && portOf(entry).equals(portOf(self));
+                var address = isSelf ? self : peerAddress(entry, ip, ips.size());
+                contacts.add(new Contact(entry, address, ip.getHostAddress()));
             }
         }
-        return new Lookup(found);
+        return new Lookup(contacts);
+    }
+
+    private String peerAddress(String entry, InetAddress ip, int ipCount) {
+        return ipCount == 1 ? entry : hostAt(ip) + portOf(entry);
     }
 
     /** Guesses the listen address of a host from the form of the local one, because TLS may verify it. */

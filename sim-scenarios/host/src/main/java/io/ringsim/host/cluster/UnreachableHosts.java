@@ -73,8 +73,8 @@ final class UnreachableHosts {
             lastReconnect = now;
             silent.stream()
                     .filter(host -> isSilentFor(RECONNECT_INTERVAL, host, now))
-                    .forEach(host ->
-                            ArteryAssociations.of(cluster.system()).ifPresent(all -> all.reconnect(host.address())));
+                    .forEach(host -> ArteryAssociations.of(cluster.system())
+                            .ifPresent(associations -> associations.reconnect(host.address())));
         }
         if (!state.getUnreachable().isEmpty()
                 && cluster.selfAddress().equals(state.getLeader())
@@ -89,12 +89,12 @@ final class UnreachableHosts {
      *
      * @return whether the request was sent
      */
-    boolean introduceIfUnknown(HostGreeting theirs) {
-        if (theirs.members().isEmpty() || theirs.counts(cluster.selfUniqueAddress())) {
+    boolean introduceIfUnknown(HostGreeting greeting) {
+        if (greeting.members().isEmpty() || greeting.counts(cluster.selfUniqueAddress())) {
             return false;
         }
         for (var member : cluster.state().getUnreachable()) {
-            if (theirs.process().equals(Optional.of(HostGreeting.nameOf(member.uniqueAddress())))) {
+            if (greeting.process().equals(Optional.of(HostGreeting.nameOf(member.uniqueAddress())))) {
                 var self = cluster.selfMember();
                 var join = new InternalClusterAction.Join(self.uniqueAddress(), self.roles(), self.appVersion());
                 cluster.system()

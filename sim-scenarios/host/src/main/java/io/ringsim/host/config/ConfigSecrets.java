@@ -14,16 +14,16 @@ final class ConfigSecrets {
     /**
      * Masks the values of passwords and of unknown keys, because an unknown key may be a misspelt password key.
      *
-     * @param known the valid keys of the section; empty if the user chooses the names, as in {@code keyspaces}
+     * @param knownKeys the valid keys of the section; empty if the user chooses the names, as in {@code keyspaces}
      */
-    static ConfigObject masked(ConfigObject section, ConfigObject known) {
+    static ConfigObject masked(ConfigObject section, ConfigObject knownKeys) {
         var shown = section;
         for (var entry : section.entrySet()) {
             var key = entry.getKey();
-            boolean isUnknown = !known.isEmpty() && !known.containsKey(key);
+            boolean isUnknown = !knownKeys.isEmpty() && !knownKeys.containsKey(key);
             if (!isUnknown && entry.getValue() instanceof ConfigObject deeper) {
                 shown = shown.withValue(
-                        key, masked(deeper, known.get(key) instanceof ConfigObject keys ? keys : known));
+                        key, masked(deeper, knownKeys.get(key) instanceof ConfigObject keys ? keys : knownKeys));
             } else if (isUnknown
                     || (SECRET.matcher(key).find()
                             && !entry.getValue().unwrapped().equals(""))) {

@@ -137,8 +137,8 @@ final class HoconExpansion {
         following.remove(following.size() - 1);
     }
 
-    private void count(int more, ConfigValue value) {
-        size += more;
+    private void count(int addedSize, ConfigValue value) {
+        size += addedSize;
         if (size > MAX_SIZE) {
             var offendingValue = offendingValue(value);
             throw BadInputException.at(

@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 public final class HoconFile implements ConfigIncluder, ConfigIncluderFile, ConfigIncluderURL, ConfigIncluderClasspath {
     static final int MAX_DEPTH = 50;
 
+    private static final String TOO_DEEP = "is nested too deeply";
+    private static final String DEPTH_REMEDY = "the maximum is " + MAX_DEPTH + " levels";
+
     private static final int MAX_INCLUDES = 100;
 
     /** The maximum length of all files together. The parser uses up to 200 bytes of heap for a character. */
@@ -75,7 +78,7 @@ public final class HoconFile implements ConfigIncluder, ConfigIncluderFile, Conf
                     ? ConfigFactory.parseFile(file.toAbsolutePath().toFile(), options)
                     : ConfigFactory.parseString(text, options);
         } catch (StackOverflowError longPath) {
-            throw tooDeep(file.toString(), 0);
+            throw tooDeep(file.toString(), longPath);
         }
     }
 
@@ -103,12 +106,16 @@ public final class HoconFile implements ConfigIncluder, ConfigIncluderFile, Conf
             }
             return config;
         } catch (StackOverflowError longPath) {
-            throw tooDeep(name.toString(), 0);
+            throw tooDeep(name.toString(), longPath);
         }
     }
 
     static BadInputException tooDeep(String file, int line) {
-        return BadInputException.at(file, line, "is nested too deeply", "the maximum is " + MAX_DEPTH + " levels");
+        return BadInputException.at(file, line, TOO_DEEP, DEPTH_REMEDY);
+    }
+
+    private static BadInputException tooDeep(String file, StackOverflowError cause) {
+        return BadInputException.at(file, 0, TOO_DEEP, DEPTH_REMEDY, cause);
     }
 
     private String check(Path file) {
@@ -116,7 +123,7 @@ public final class HoconFile implements ConfigIncluder, ConfigIncluderFile, Conf
         try {
             text = new String(Source.bytes(file, Source.MAX_SETTINGS_BYTES), StandardCharsets.UTF_8);
         } catch (IOException unreadable) {
-            throw BadInputException.in(file.toString(), "cannot be read", "specify a readable HOCON file");
+            throw BadInputException.in(file.toString(), "cannot be read", "specify a readable HOCON file", unreadable);
         }
         if (text.indexOf(0) >= 0) {
             throw BadInputException.in(file.toString(), "is binary or UTF-16", "save the file as UTF-8");
@@ -136,7 +143,11 @@ public final class HoconFile implements ConfigIncluder, ConfigIncluderFile, Conf
         int depth = 0;
         for (var token = TOKEN.matcher(text); token.find(); ) {
             char first = text.charAt(token.start());
-            depth += first == '{' || first == '[' ? 1 : first == '}' || first == ']' ? -1 : 0;
+            if (first == '{' || first == '[') {
+                depth++;
+            } else if (first == '}' || first == ']') {
+                depth--;
+            }
             if (depth > MAX_DEPTH) {
                 throw tooDeep(file.toString(), (int)
                         text.substring(0, token.end()).lines().count());
@@ -185,24 +196,24 @@ public final class HoconFile implements ConfigIncluder, ConfigIncluderFile, Conf
         if (name.matches("(?is)\\s*(url:)?(https?|ftp|file|jar|jrt|jmod|mailto):.*")) {
             throw urlInclude(name);
         }
-        checkInclude(name, each -> {
-            var found = context.relativeTo(each);
-            return found == null
+        checkInclude(name, candidate -> {
+            var included = context.relativeTo(candidate);
+            return included == null
                     ? ""
-                    : Objects.requireNonNullElse(found.origin().filename(), "");
+                    : Objects.requireNonNullElse(included.origin().filename(), "");
         });
         return Objects.requireNonNull(library).include(context, name);
     }
 
     @Override
     public ConfigObject includeFile(ConfigIncludeContext context, File file) {
-        checkInclude(file.getPath(), each -> each);
+        checkInclude(file.getPath(), path -> path);
         return ConfigFactory.parseFileAnySyntax(file, context.parseOptions()).root();
     }
 
     @Override
     public ConfigObject includeResources(ConfigIncludeContext context, String resource) {
-        checkInclude(resource, each -> "");
+        checkInclude(resource, any -> "");
         return ConfigFactory.parseResourcesAnySyntax(resource, context.parseOptions())
                 .root();
     }

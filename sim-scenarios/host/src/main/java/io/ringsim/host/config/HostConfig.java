@@ -155,20 +155,20 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
     }
 
     private static Config akka(HostKeys keys, Config whole, boolean hasTls) {
-        Map<String, Object> own = new LinkedHashMap<>();
-        own.put("akka.actor.provider", "cluster");
-        own.put(HostKeys.TRANSPORT, hasTls ? "tls-tcp" : "tcp");
-        own.put("akka.remote.artery.canonical.hostname", keys.text("listen-address"));
-        own.put("akka.remote.artery.canonical.port", keys.port("port"));
-        own.put("akka.remote.artery.bind.hostname", keys.bindAddress());
-        own.put(
+        Map<String, Object> akkaSettings = new LinkedHashMap<>();
+        akkaSettings.put("akka.actor.provider", "cluster");
+        akkaSettings.put(HostKeys.TRANSPORT, hasTls ? "tls-tcp" : "tcp");
+        akkaSettings.put("akka.remote.artery.canonical.hostname", keys.text("listen-address"));
+        akkaSettings.put("akka.remote.artery.canonical.port", keys.port("port"));
+        akkaSettings.put("akka.remote.artery.bind.hostname", keys.bindAddress());
+        akkaSettings.put(
                 "akka.cluster.seed-nodes",
                 List.of()); // ClusterFormation joins, because an empty seed must not start a cluster
-        own.put(DOWNING_PROVIDER, ""); // ClusterFormation downs hosts
-        own.put(HandshakeSerializer.SETTING, HandshakeSerializer.class.getName());
-        own.put("akka.coordinated-shutdown.phases.before-service-unbind.timeout", "100s");
+        akkaSettings.put(DOWNING_PROVIDER, ""); // ClusterFormation downs hosts
+        akkaSettings.put(HandshakeSerializer.SETTING, HandshakeSerializer.class.getName());
+        akkaSettings.put("akka.coordinated-shutdown.phases.before-service-unbind.timeout", "100s");
         var config = ConfigFactory.empty();
-        for (var entry : own.entrySet()) {
+        for (var entry : akkaSettings.entrySet()) {
             config = config.withValue(entry.getKey(), ConfigValueFactory.fromAnyRef(entry.getValue()));
         }
         return config.withFallback(whole);

@@ -23,19 +23,19 @@ record Convergence(List<Node.State> side, Predicate<NodeId> delayed, List<NodeId
     }
 
     private Optional<String> pending(Node.State state) {
-        var known = state.knowledge();
+        var knowledge = state.knowledge();
         var peers = side.stream()
                 .map(Node.State::node)
                 .filter(peer -> !peer.equals(state.node()))
                 .sorted()
                 .toList();
-        if (!List.copyOf(known.up()).equals(peers)) {
-            return Optional.of("has marked " + known.up() + " UP instead of " + peers);
+        if (!List.copyOf(knowledge.up()).equals(peers)) {
+            return Optional.of("has marked " + knowledge.up() + " UP instead of " + peers);
         }
         return departed.stream()
-                .filter(known.view()::knows)
+                .filter(knowledge.view()::knows)
                 .findFirst()
-                .map(gone -> "still has " + gone + " in its ring")
+                .map(formerNode -> "still has " + formerNode + " in its ring")
                 .or(() -> side.stream()
                         .flatMap(peer -> pending(state, peer).stream())
                         .findFirst());
@@ -50,14 +50,14 @@ record Convergence(List<Node.State> side, Predicate<NodeId> delayed, List<NodeId
         if (delayed.test(state.node()) || delayed.test(peer.node())) {
             return Optional.empty();
         }
-        var theirs = peer.record().metadata();
-        boolean agrees = state.record().metadata().epoch() == theirs.epoch()
-                && theirs.schema().equals(Optional.of(state.schema()))
+        var peerMetadata = peer.record().metadata();
+        boolean agrees = state.record().metadata().epoch() == peerMetadata.epoch()
+                && peerMetadata.schema().equals(Optional.of(state.schema()))
                 && (state.node().equals(peer.node())
                         || !state.knowledge().otherSchema().containsKey(peer.node()));
         return agrees
                 ? Optional.empty()
-                : Optional.of("does not agree with " + peer.node() + " on the schema of epoch " + theirs.epoch());
+                : Optional.of("does not agree with " + peer.node() + " on the schema of epoch " + peerMetadata.epoch());
     }
 
     /** Returns a change of the metadata log's voters that is still to come after a node of this host has joined or left. */

@@ -63,7 +63,7 @@ final class CqlshScript {
      */
     static List<Step> parse(String name, String text, String keyspace, UnaryOperator<String> files) {
         var script = new CqlshScript(files);
-        script.read(name, text, Optional.of(keyspace).filter(given -> !given.isEmpty()), 0);
+        script.read(name, text, Optional.of(keyspace).filter(keyspaceName -> !keyspaceName.isEmpty()), 0);
         return script.steps;
     }
 
@@ -133,12 +133,12 @@ final class CqlshScript {
                 .filter(isAllowed)
                 .map(Enum::name)
                 .toList();
-        var given = Optional.of(argument.toUpperCase(Locale.ROOT)).filter(word -> !word.isEmpty());
-        if (!given.map(names::contains).orElse(true)) {
+        var levelName = Optional.of(argument.toUpperCase(Locale.ROOT)).filter(word -> !word.isEmpty());
+        if (!levelName.map(names::contains).orElse(true)) {
             throw new IllegalArgumentException(
                     place + ": invalid consistency level " + argument + "; " + Suggestion.remedy(argument, names));
         }
-        return given.map(ConsistencyLevel::valueOf);
+        return levelName.map(ConsistencyLevel::valueOf);
     }
 
     private void source(String place, String argument, Optional<String> keyspace, int depth) {

@@ -303,7 +303,8 @@ public final class EmbeddedRing implements AutoCloseable {
             var node = hosted.get(i);
             var outcome = starts.get(i).join();
             if (hostedNodes().stream()
-                    .anyMatch(each -> each.node().equals(node) && each.mode().hasLeft())) {
+                    .anyMatch(hostedNode ->
+                            hostedNode.node().equals(node) && hostedNode.mode().hasLeft())) {
                 departed.add(node);
             } else {
                 started(node, outcome);
@@ -355,7 +356,7 @@ public final class EmbeddedRing implements AutoCloseable {
     }
 
     private void started(NodeId node, Operation.Outcome outcome) throws IOException {
-        var found = this.<RingHost.Command, RingHost.Found>ask(
+        var reply = this.<RingHost.Command, RingHost.Found>ask(
                         system, TIMEOUT, replyTo -> new RingHost.FindNode(node, replyTo))
                 .join();
         if (!(outcome instanceof Operation.Completed)) {
@@ -365,7 +366,7 @@ public final class EmbeddedRing implements AutoCloseable {
                     ? new BindException(outcome.reason())
                     : new IOException(outcome.reason());
         }
-        running.put(node, found.node().orElseThrow());
+        running.put(node, reply.node().orElseThrow());
     }
 
     /** Blocks until all running nodes and their CQL servers have seen all changes on their side of the partition. */
@@ -441,13 +442,13 @@ public final class EmbeddedRing implements AutoCloseable {
 
     /** Returns the CQL addresses of a datacenter's members in the order of their numbers. Rejects an unknown datacenter. */
     public List<InetSocketAddress> contactPoints(String datacenter) {
-        var known = new TreeSet<String>();
+        var datacenters = new TreeSet<String>();
         for (int number = 1; number <= layout.nodes(); number++) {
-            known.add(layout.locationOf(number).datacenter());
+            datacenters.add(layout.locationOf(number).datacenter());
         }
-        if (!known.contains(datacenter)) {
+        if (!datacenters.contains(datacenter)) {
             throw new IllegalArgumentException(
-                    "the ring has no datacenter '" + datacenter + "'; use one of " + String.join(", ", known));
+                    "the ring has no datacenter '" + datacenter + "'; use one of " + String.join(", ", datacenters));
         }
         return nodes.stream()
                 .filter(node -> layout.locationOf(numberOf(node)).datacenter().equals(datacenter))
@@ -872,12 +873,12 @@ public final class EmbeddedRing implements AutoCloseable {
      * @throws IllegalArgumentException if there are none because the selected table does not exist
      */
     public List<StatementRules.Recorded> recorded(String selector, OptionalInt node) {
-        var found = statements.recorded(selector, node);
+        var recorded = statements.recorded(selector, node);
         var selected = StatementSelector.parse(selector);
-        if (found.isEmpty() && !running.isEmpty() && selected.needsUserTable()) {
+        if (recorded.isEmpty() && !running.isEmpty() && selected.needsUserTable()) {
             checkExists(selector, userTables(state()));
         }
-        return found;
+        return recorded;
     }
 
     private static List<TableId> userTables(Node.State state) {

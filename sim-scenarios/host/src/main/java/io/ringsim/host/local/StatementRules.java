@@ -156,9 +156,9 @@ public final class StatementRules implements Interceptor {
     }
 
     private String received() {
-        var all = StatementSelector.parse("*");
+        var wildcard = StatementSelector.parse("*");
         var accesses = Stream.concat(discarded.stream(), log.stream().flatMap(entry -> entry.accesses().stream()))
-                .filter(access -> !access.table().isEmpty() && all.matches(access, false))
+                .filter(access -> !access.table().isEmpty() && wildcard.matches(access, false))
                 .distinct()
                 .map(Access::toString)
                 .collect(Collectors.joining(", "));

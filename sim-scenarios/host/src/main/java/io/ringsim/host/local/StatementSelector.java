@@ -99,8 +99,8 @@ record StatementSelector(Optional<Verb> verb, Optional<String> keyspace, Optiona
                 name(parts.group("table")));
     }
 
-    private static Optional<String> name(@Nullable String given) {
-        return Optional.ofNullable(given)
+    private static Optional<String> name(@Nullable String identifier) {
+        return Optional.ofNullable(identifier)
                 .filter(name -> !name.equals("*"))
                 .map(name -> name.startsWith("\"") ? CqlName.unquoted(name) : name.toLowerCase(Locale.ROOT));
     }

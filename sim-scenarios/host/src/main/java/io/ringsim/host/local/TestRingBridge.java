@@ -133,10 +133,11 @@ public final class TestRingBridge {
         var values = new ArrayList<@Nullable Object>();
         for (var value : statement.values()) {
             var type = statement.variables().get(values.size()).type();
-            values.add(
-                    value.isPresent()
-                            ? CqlValue.deserialize(type, value.toOptional()).toJava()
-                            : value.isUnset() ? unset : null);
+            if (value.isPresent()) {
+                values.add(CqlValue.deserialize(type, value.toOptional()).toJava());
+            } else {
+                values.add(value.isUnset() ? unset : null);
+            }
         }
         return values;
     }

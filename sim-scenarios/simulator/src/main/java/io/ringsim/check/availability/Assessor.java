@@ -18,6 +18,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
@@ -60,15 +61,15 @@ final class Assessor {
         if (ring.design().hasRows(table)) {
             return true;
         }
-        var known = ring.nodes().stream()
+        var tableIds = ring.nodes().stream()
                 .flatMap(node -> timelines.statesSince(node.id(), since).stream())
                 .filter(state -> NodeRole.of(state.mode()) != NodeRole.OUTSIDE)
                 .map(state -> state.schema()
                         .table(table)
-                        .map(found -> found.metadata().id()))
+                        .map(definition -> definition.metadata().id()))
                 .distinct()
                 .toList();
-        return known.size() == 1 && known.get(0).isPresent();
+        return tableIds.size() == 1 && tableIds.get(0).isPresent();
     }
 
     private boolean has(NodeId node, NodeRole role, Duration since) {
@@ -147,18 +148,7 @@ final class Assessor {
             Duration began,
             BiPredicate<NodeId, NodeId> isSlow) {
         var states = timelines.statesSince(coordinator, began);
-        var datacenter = ring.node(coordinator).location().datacenter();
-        var needs = new LinkedHashSet<Need>();
-        for (var state : states) {
-            if (call.kind() == RequestType.SCHEMA) {
-                needs.add(Need.ofSchemaChange(call, state.knowledge().view()));
-            } else if (state.schema().keyspace(call.keyspace()).isPresent()) {
-                boolean speculates = speculations.delay(call, state, began).isPresent();
-                needs.addAll(Need.of(call, placement(call, state), coordinator, datacenter, speculates));
-            }
-        }
-        needs.addAll(call.votes());
-        for (var need : needs) {
+        for (var need : needsOf(call, coordinator, states, began)) {
             assessment.add(need.count(), need.nodes(), need.spare(), replica -> {
                 var standing = standing(states, replica, need.pending().contains(replica), began);
                 boolean mayLoseVotes = !call.votes().isEmpty() && health.mayLoseVotes(coordinator, replica, began);
@@ -172,6 +162,21 @@ final class Assessor {
                 return isDetected(coordinator, replica, began) ? Standing.OVERLOADED : Standing.SUSPECT;
             });
         }
+    }
+
+    private Set<Need> needsOf(ObservedRequest call, NodeId coordinator, List<Node.State> states, Duration began) {
+        var datacenter = ring.node(coordinator).location().datacenter();
+        var needs = new LinkedHashSet<Need>();
+        for (var state : states) {
+            if (call.kind() == RequestType.SCHEMA) {
+                needs.add(Need.ofSchemaChange(call, state.knowledge().view()));
+            } else if (state.schema().keyspace(call.keyspace()).isPresent()) {
+                boolean speculates = speculations.delay(call, state, began).isPresent();
+                needs.addAll(Need.of(call, placement(call, state), coordinator, datacenter, speculates));
+            }
+        }
+        needs.addAll(call.votes());
+        return needs;
     }
 
     private Need.Placement placement(ObservedRequest call, Node.State state) {

@@ -280,14 +280,14 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
 
     private void count(Sent sent, Result result, Judgement judgement) {
         var kind = sent.call().kind();
-        var one = new RequestCounts(
+        var increment = new RequestCounts(
                 kind.toString(),
                 1,
                 result == Result.OK ? 1 : 0,
                 judgement.isRequired() ? 1 : 0,
                 judgement.isUnder(Rule.OVERLOAD) ? 1 : 0,
                 judgement.isUnder(Rule.PAXOS_CONTENTION) ? 1 : 0);
-        counts.merge(kind, one, RequestCounts::plus);
+        counts.merge(kind, increment, RequestCounts::plus);
     }
 
     private void onFailure(Sent sent, Judgement judgement, Violation failure) {
@@ -367,7 +367,7 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
         var speculation = replicas.nodes(Standing.SUSPECT).isEmpty()
                 ? Optional.<Duration>empty()
                 : ring.peek(ring.node(sent.coordinator()))
-                        .flatMap(known -> speculations.delay(sent.call(), known, sent.began()));
+                        .flatMap(state -> speculations.delay(sent.call(), state, sent.began()));
         var available = waited.minus(speculation.orElse(Duration.ZERO));
         var measured = assessor.assess(
                 sent.call(), sent.coordinator(), sent.began(), (from, to) -> isSlow(sent, from, to, available));
@@ -398,7 +398,7 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
 
     /** Describes a failed request. */
     private Violation describe(Sent sent, Judgement judgement, Optional<Outcome> outcome) {
-        var replicas = judgement.replicas().map(some -> "; " + some).orElse("");
+        var replicas = judgement.replicas().map(assessment -> "; " + assessment).orElse("");
         var message =
                 sent.call() + " through " + sent.coordinator() + " failed (sent at " + Amounts.timestamp(sent.began())
                         + " for " + sent.call().subject() + replicas + ") after "

@@ -67,13 +67,12 @@ record Need(int count, List<NodeId> members, List<NodeId> pending, int spare) {
     static List<Need> of(
             ObservedRequest call, Placement placement, NodeId coordinator, String datacenter, boolean speculates) {
         var needs = new ArrayList<Need>();
-        boolean isRead = call.kind() == RequestType.READ || call.kind() == RequestType.SCAN;
+        boolean isRead = readsReplicas(call.kind());
         var tokens = new TreeSet<>(call.tokens(placement.view().ring()));
         placement.view().futureRings().values().forEach(future -> tokens.addAll(call.tokens(future)));
         for (var token : tokens) {
             var natural = placement.natural(token);
-            boolean isForwarded = call.kind() == RequestType.COUNTER && !natural.contains(coordinator);
-            int spare = speculates ? 1 : isRead || isForwarded || call.kind().usesPaxos() ? 0 : ANY_NUMBER;
+            int spare = speculates ? 1 : spareWithoutSpeculation(call.kind(), natural.contains(coordinator));
             var replicas = new Need(0, natural, isRead ? List.of() : placement.pending(token), spare);
             for (var level : call.levels()) {
                 if (level == ConsistencyLevel.ANY) {
@@ -97,6 +96,15 @@ record Need(int count, List<NodeId> members, List<NodeId> pending, int spare) {
             needs.add(new Need(Math.min(1, peers.size()), peers, List.of(), 0));
         }
         return needs.stream().distinct().toList();
+    }
+
+    private static int spareWithoutSpeculation(RequestType kind, boolean isCoordinatorReplica) {
+        boolean isForwarded = kind == RequestType.COUNTER && !isCoordinatorReplica;
+        return readsReplicas(kind) || isForwarded || kind.usesPaxos() ? 0 : ANY_NUMBER;
+    }
+
+    private static boolean readsReplicas(RequestType kind) {
+        return kind == RequestType.READ || kind == RequestType.SCAN;
     }
 
     /**
@@ -182,7 +190,8 @@ record Need(int count, List<NodeId> members, List<NodeId> pending, int spare) {
                 factors.isEmpty()
                         ? among(factor / 2 + 1, any -> true)
                         : factors.entrySet().stream()
-                                .flatMap(each -> among(each.getValue() / 2 + 1, placement.in(each.getKey())).stream())
+                                .flatMap(dcFactor ->
+                                        among(dcFactor.getValue() / 2 + 1, placement.in(dcFactor.getKey())).stream())
                                 .toList();
         };
     }

@@ -40,9 +40,9 @@ record ObservedRequest(
     }
 
     /** Returns a copy that also needs the given majorities. */
-    ObservedRequest needing(List<Need> more) {
-        var all = Stream.concat(votes.stream(), more.stream()).toList();
-        return new ObservedRequest(kind, table, levels, keys, ranges, all);
+    ObservedRequest needing(List<Need> extraVotes) {
+        var allVotes = Stream.concat(votes.stream(), extraVotes.stream()).toList();
+        return new ObservedRequest(kind, table, levels, keys, ranges, allVotes);
     }
 
     /**

@@ -39,17 +39,18 @@ final class Speculations {
     }
 
     /** Returns the latest time at which a request speculates, or empty if it may do so too late or never. */
-    Optional<Duration> delay(ObservedRequest call, Node.State known, Duration began) {
+    Optional<Duration> delay(ObservedRequest call, Node.State coordinatorState, Duration began) {
         if (call.kind() != RequestType.READ || call.levels().contains(ConsistencyLevel.EACH_QUORUM)) {
             return Optional.empty();
         }
-        var coordinator = known.node();
+        var coordinator = coordinatorState.node();
         var settings = ring.node(coordinator).tuningAt(began).requests();
         var routing = settings.routing();
         long timeout = settings.readRequestTimeout().toNanos();
         boolean isBounded = routing.speculation() == ReadRouting.Speculation.BOUNDED;
         long measured = isBounded ? 0 : (long) (ROUNDING * slowest.getOrDefault(coordinator, 0L));
-        return known.schema()
+        return coordinatorState
+                .schema()
                 .table(call.table())
                 .map(table -> table.properties().get("speculative_retry"))
                 .map(SpeculativeRetry::parse)

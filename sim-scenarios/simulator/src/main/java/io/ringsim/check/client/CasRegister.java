@@ -97,7 +97,7 @@ public final class CasRegister {
 
     /** Checks a write whose condition was met. */
     Optional<Violation> applied(Request write, int ringChanges) {
-        return show(write, write.value, ringChanges).map(found -> after(write, "was applied", found));
+        return show(write, write.value, ringChanges).map(violation -> after(write, "was applied", violation));
     }
 
     /** Checks a write whose condition was not met by the current value. */
@@ -126,12 +126,12 @@ public final class CasRegister {
                 timedOut.remove(write);
             }
         }
-        return contradiction.map(found -> after(request, "found " + text(value), found));
+        return contradiction.map(violation -> after(request, "found " + text(value), violation));
     }
 
     /** Checks the value on which all replicas agree, which must include every write that a response has shown. */
     Optional<Violation> held(long value) {
-        return stale(chain.size() - 1, value).map(found -> found.prefixed("found " + text(value) + ", but "));
+        return stale(chain.size() - 1, value).map(violation -> violation.prefixed("found " + text(value) + ", but "));
     }
 
     private Optional<Violation> stale(int floor, long value) {
@@ -153,7 +153,7 @@ public final class CasRegister {
         return reader == null
                 ? Optional.empty()
                 : violation("another request (" + reader.name + ") found its value", reader)
-                        .map(found -> after(write, outcome, found));
+                        .map(violation -> after(write, outcome, violation));
     }
 
     /**

@@ -106,7 +106,7 @@ final class ConsistencyLevelCheck {
                 countsDatacenters
                         ? ring.datacenters().stream()
                                 .map(datacenter -> in(datacenter, ring, replicas))
-                                .filter(some -> !some.isEmpty())
+                                .filter(localReplicas -> !localReplicas.isEmpty())
                                 .toList()
                         : List.of(replicas);
             case ANY, SERIAL, LOCAL_SERIAL -> List.of();

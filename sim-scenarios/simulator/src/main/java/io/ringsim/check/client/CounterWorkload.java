@@ -124,11 +124,11 @@ final class CounterWorkload implements SideWorkload {
         long due = counter.counted();
         var query = PartitionQuery.named(workload.table(), key, List.of(COUNTER));
         return new Ask(replyTo -> new ClientCommand.Read(query, level, replyTo), outcome -> {
-            long found = sum(((ReadOutcome.Found) outcome).partition());
-            var violation = counter.foundCount(found, due);
+            long count = sum(((ReadOutcome.Found) outcome).partition());
+            var violation = counter.foundCount(count, due);
             if (violation.isPresent() && resumes == resumesBefore) {
                 var named = violation.get().prefixed(name + ", ").withRequests(List.of(request));
-                checks.reportCounter(partitions.get(0), named, counter, found, due, Optional.of(request));
+                checks.reportCounter(partitions.get(0), named, counter, count, due, Optional.of(request));
             }
             return Done.INSTANCE;
         });

@@ -126,8 +126,8 @@ final class QueueWorkload implements SideWorkload {
 
     private void resume(PartitionId partition, Partition held) {
         var lost = queueOf(partition.key()).rows().resume(numbers(held));
-        lost.ifPresent(found ->
-                checks.report(partition, found.in(checks.inspectionOf(partition), Optional.empty()), Optional.empty()));
+        lost.ifPresent(contradiction -> checks.report(
+                partition, contradiction.in(checks.inspectionOf(partition), Optional.empty()), Optional.empty()));
     }
 
     private Queue queueOf(Key key) {
@@ -142,13 +142,13 @@ final class QueueWorkload implements SideWorkload {
         var rows = queue.rows();
         boolean isPut = random.nextInt(2 * LENGTH) >= rows.size();
         long number = isPut ? rows.put() : rows.take();
-        long own = timestamp;
+        long writeTimestamp = timestamp;
         var row = isPut
                 ? Row.of(name(number), Cell.live(COLUMN, timestamp, Bytes.ofLong(number)))
                 : Row.deleted(name(number), new Deletion(timestamp, nowSeconds()));
         var mutation = Mutation.of(workload.table(), Partition.of(queue.key(), row));
         return new Ask(replyTo -> new ClientCommand.Write(mutation, ConsistencyLevel.QUORUM, replyTo), written -> {
-            var write = new QueueRows.Write(request, checks.now(), own);
+            var write = new QueueRows.Write(request, checks.now(), writeTimestamp);
             if (isPut) {
                 rows.wasPut(number, write);
             } else {
@@ -175,8 +175,8 @@ final class QueueWorkload implements SideWorkload {
     private Ask readRows(Reading reading, Slice left, boolean isBackwards, int page) {
         var query = new PartitionQuery(
                 workload.table(), reading.queue().key(), List.of(left), List.of(), isBackwards, page);
-        return new Ask(replyTo -> new ClientCommand.Read(query, ConsistencyLevel.QUORUM, replyTo), found -> {
-            var rows = numbers(((ReadOutcome.Found) found).partition());
+        return new Ask(replyTo -> new ClientCommand.Read(query, ConsistencyLevel.QUORUM, replyTo), outcome -> {
+            var rows = numbers(((ReadOutcome.Found) outcome).partition());
             rows.sort(isBackwards ? Comparator.reverseOrder() : Comparator.naturalOrder());
             reading.rows().addAll(rows);
             if (rows.size() < page) {
@@ -189,8 +189,8 @@ final class QueueWorkload implements SideWorkload {
     }
 
     private Ask readRange(Reading reading, RangeQuery query) {
-        return new Ask(replyTo -> new ClientCommand.ReadRange(query, ConsistencyLevel.QUORUM, replyTo), found -> {
-            var page = (ReadOutcome.Page) found;
+        return new Ask(replyTo -> new ClientCommand.ReadRange(query, ConsistencyLevel.QUORUM, replyTo), outcome -> {
+            var page = (ReadOutcome.Page) outcome;
             page.partitions().stream()
                     .filter(partition -> partition.key().equals(reading.queue().key()))
                     .forEach(partition -> reading.rows().addAll(numbers(partition)));
@@ -200,12 +200,12 @@ final class QueueWorkload implements SideWorkload {
 
     private Step check(Reading reading) {
         var key = reading.queue().key();
-        reading.queue().rows().read(reading.rows()).ifPresent(found -> {
+        reading.queue().rows().read(reading.rows()).ifPresent(contradiction -> {
             var read = Optional.of(new RequestRef(reading.through(), reading.began()));
             var context =
                     "a client read " + DataLocation.name(key) + " " + reading.description() + ", at QUORUM through "
                             + reading.through() + " at " + Amounts.timestamp(reading.began()) + ", and ";
-            checks.report(new PartitionId(workload.table(), key), found.in(context, read), read);
+            checks.report(new PartitionId(workload.table(), key), contradiction.in(context, read), read);
         });
         return Done.INSTANCE;
     }

@@ -52,13 +52,13 @@ public final class Register {
         }
 
         /** Returns whether a replica that had the version may no longer have it. */
-        boolean mayHaveLostCopy(Guaranteed known);
+        boolean mayHaveLostCopy(Guaranteed guarantee);
 
         /** Returns why a read that has just ended may miss the version. */
-        Optional<Exemption> mayMiss(Guaranteed known, Attempt read);
+        Optional<Exemption> mayMiss(Guaranteed guarantee, Attempt read);
 
         /** Returns whether any replica has the version, or a greater one, now. */
-        boolean isOnAnyReplica(Guaranteed known);
+        boolean isOnAnyReplica(Guaranteed guarantee);
     }
 
     /**
@@ -120,9 +120,9 @@ public final class Register {
 
     /** Records the start or end of a write. Its value may be read as soon as the write has started. */
     void write(Version version, Attempt attempt) {
-        var all = written.computeIfAbsent(version.number(), any -> new Written(version, attempt));
-        all.take(attempt);
-        if (version.isDeletion() && all.mayBeRead()) {
+        var versionWrites = written.computeIfAbsent(version.number(), any -> new Written(version, attempt));
+        versionWrites.take(attempt);
+        if (version.isDeletion() && versionWrites.mayBeRead()) {
             deletions.add(version);
         } else {
             deletions.remove(version);
@@ -149,9 +149,9 @@ public final class Register {
     List<Guaranteed> floor(Attempt read) {
         var floor = new ArrayList<Guaranteed>();
         var overlap = latestOverlap.get();
-        guaranteed.forEach((reach, known) -> {
+        guaranteed.forEach((reach, guarantee) -> {
             if (overlap.of(reach, reach(read)) > 0) {
-                floor.add(known);
+                floor.add(guarantee);
             }
         });
         return floor;
@@ -171,10 +171,13 @@ public final class Register {
             know(seen, read);
         }
         var missing = floor.stream()
-                .filter(known -> isOlder(seen, known.version()))
+                .filter(guarantee -> isOlder(seen, guarantee.version()))
                 .sorted(Comparator.comparing(Guaranteed::version).reversed())
                 .toList();
-        return missing.isEmpty() ? Optional.empty() : miss(read, source == null ? null : source.attempt, missing);
+        if (missing.isEmpty()) {
+            return Optional.empty();
+        }
+        return miss(read, source == null ? null : source.attempt, missing);
     }
 
     /**
@@ -183,7 +186,7 @@ public final class Register {
      */
     private Optional<Contradiction> miss(Attempt read, @Nullable Attempt source, List<Guaranteed> newestFirst) {
         var missing = newestFirst.stream()
-                .filter(known -> exemption(known, read).isEmpty())
+                .filter(guarantee -> exemption(guarantee, read).isEmpty())
                 .findFirst()
                 .orElse(newestFirst.get(0));
         var version = missing.version();
@@ -199,11 +202,11 @@ public final class Register {
                 : Optional.empty();
     }
 
-    private Optional<Exemption> exemption(Guaranteed known, Attempt read) {
-        var write = requireNonNull(written.get(known.version().number())).attempt;
-        return ReadRules.staleView(known.proof(), read)
-                .or(() -> losses.failedWrite(write, known.proof(), read))
-                .or(() -> losses.mayMiss(known, read));
+    private Optional<Exemption> exemption(Guaranteed guarantee, Attempt read) {
+        var write = requireNonNull(written.get(guarantee.version().number())).attempt;
+        return ReadRules.staleView(guarantee.proof(), read)
+                .or(() -> losses.failedWrite(write, guarantee.proof(), read))
+                .or(() -> losses.mayMiss(guarantee, read));
     }
 
     /** Returns the write of a value, if there is one. */
@@ -212,8 +215,8 @@ public final class Register {
     }
 
     /** Returns whether the value that a replica holds is older than the value that a read found. */
-    boolean isBehind(long held, long found) {
-        var wanted = written.get(found);
+    boolean isBehind(long held, long returned) {
+        var wanted = written.get(returned);
         var stored = written.get(held);
         return wanted != null && isOlder(stored == null ? null : stored.version, wanted.version);
     }

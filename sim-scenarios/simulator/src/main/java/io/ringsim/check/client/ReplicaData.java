@@ -217,8 +217,9 @@ public final class ReplicaData {
         }
         var table = clients.table();
         var owned = Coverage.of(snapshot.get().spec().ranges().stream()
-                .filter(each -> each.keyspace().equals(table.table().keyspace()))
-                .flatMap(each -> each.ranges().stream())
+                .filter(keyspaceRanges ->
+                        keyspaceRanges.keyspace().equals(table.table().keyspace()))
+                .flatMap(keyspaceRanges -> keyspaceRanges.ranges().stream())
                 .toList());
         for (var attempt : history.attempts()) {
             if (attempt.request() instanceof Write write
@@ -305,23 +306,26 @@ public final class ReplicaData {
                 tally.examined(held.isPresent() ? 1 : 0);
                 if (held.isPresent() && lacks(held.get(), write)) {
                     var exemption = requirement.get().exemption().get();
-                    last.put(replica + " " + write.key() + " " + exemption.isPresent(), () -> {
-                        var message = lack(replica, held.get(), attempt) + "; "
-                                + requirement.get().reason().get();
-                        var violation = Violation.of(kind, message, replica).withRequests(List.of(attempt.ref()));
-                        boolean isBeyondHints = kind == ViolationKind.WRITE_NOT_DELIVERED
-                                && ring.requests().expiredHints() > 0;
-                        tally.add(
-                                violation
-                                        .withCause(isBeyondHints ? "hints have expired (max_hint_window)" : "")
-                                        .at(locate(attempt, replica)),
-                                exemption);
-                    });
+                    last.put(
+                            replica + " " + write.key() + " " + exemption.isPresent(),
+                            () -> tally.add(
+                                    missingWrite(kind, attempt, replica, held.get(), requirement.get()), exemption));
                 }
             }
         }
         last.values().forEach(Runnable::run);
         return tally.result();
+    }
+
+    private Violation missingWrite(
+            ViolationKind kind, Attempt write, NodeId replica, StoredData held, Requirement requirement) {
+        var message = lack(replica, held, write) + "; " + requirement.reason().get();
+        var violation = Violation.of(kind, message, replica).withRequests(List.of(write.ref()));
+        boolean isBeyondHints =
+                kind == ViolationKind.WRITE_NOT_DELIVERED && ring.requests().expiredHints() > 0;
+        return violation
+                .withCause(isBeyondHints ? "hints have expired (max_hint_window)" : "")
+                .at(locate(write, replica));
     }
 
     /** Returns the data of a running replica, or records why it cannot be inspected. */
@@ -438,11 +442,11 @@ public final class ReplicaData {
         return tally.result();
     }
 
-    private boolean isBehind(int key, long held, long found) {
-        if (found == Found.NOTHING) {
+    private boolean isBehind(int key, long held, long returned) {
+        if (returned == Found.NOTHING) {
             return held != Found.NOTHING && isAcknowledged(held);
         }
-        var write = writes.get(found);
+        var write = writes.get(returned);
         return write != null && isOlder(key, held, write.version());
     }
 
@@ -506,8 +510,9 @@ public final class ReplicaData {
     }
 
     private static String describe(long value) {
-        return value == Found.NOTHING
-                ? "nothing"
-                : value == Found.UNKNOWN ? "rows that match no write" : "value " + value;
+        if (value == Found.NOTHING) {
+            return "nothing";
+        }
+        return value == Found.UNKNOWN ? "rows that match no write" : "value " + value;
     }
 }

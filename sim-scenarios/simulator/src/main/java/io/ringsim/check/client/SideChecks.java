@@ -75,39 +75,39 @@ final class SideChecks {
      *
      * @param read the request; empty for an inspection of the replicas
      */
-    void report(PartitionId partition, Contradiction found, Optional<RequestRef> read) {
+    void report(PartitionId partition, Contradiction contradiction, Optional<RequestRef> read) {
         var began = read.map(RequestRef::sent).orElseGet(this::now);
         Optional<Exemption> exemption = Optional.empty();
         boolean isLoss = false;
-        for (var missed : found.missed()) {
+        for (var missed : contradiction.missed()) {
             var write = AcknowledgedWrite.atQuorum(partition, missed.began(), missed.acknowledged(), missed.isIn());
             exemption = exemption
                     .or(() -> rules.mayMiss(write, ReplicaOverlap.Reach.QUORUM, since(partition, read), began, now()))
                     .or(() -> staleView(partition, read));
             isLoss |= !replicas.anyHas(partition, missed.isIn());
         }
-        anomalies.accept(partition, Anomaly.ofMiss(found.violation(), exemption, isLoss));
+        anomalies.accept(partition, Anomaly.ofMiss(contradiction.violation(), exemption, isLoss));
     }
 
     /**
      * Reports a counter whose value is outside its bounds.
      *
-     * @param found the value that was read
+     * @param count the value that was read
      * @param due the number of increments that had been acknowledged before the read
      */
     void reportCounter(
             PartitionId partition,
             Violation violation,
             CounterModel counter,
-            long found,
+            long count,
             long due,
             Optional<RequestRef> read) {
-        if (found >= due) {
+        if (count >= due) {
             anomalies.accept(partition, Anomaly.of(violation));
             return;
         }
         var exemption = rules.mayMissIncrements(
-                        partition, since(partition, read), due - found, counter.acknowledgements(), counter::valueIn)
+                        partition, since(partition, read), due - count, counter.acknowledgements(), counter::valueIn)
                 .or(() -> staleView(partition, read));
         boolean isLoss = counter.valueIn(replicas.merged(partition)) < due;
         anomalies.accept(partition, Anomaly.ofMiss(violation, exemption, isLoss));

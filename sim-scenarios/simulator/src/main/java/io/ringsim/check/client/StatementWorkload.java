@@ -168,13 +168,13 @@ final class StatementWorkload implements SideWorkload {
             return;
         }
         long due = counter.counted();
-        long found = counter.valueIn(held);
-        counter.resume(found)
+        long count = counter.valueIn(held);
+        counter.resume(count)
                 .ifPresent(lost -> checks.reportCounter(
                         partition,
                         lost.prefixed(checks.inspectionOf(partition)),
                         counter,
-                        found,
+                        count,
                         due,
                         Optional.empty()));
     }
@@ -206,7 +206,7 @@ final class StatementWorkload implements SideWorkload {
         var request = request(write.cql(), WRITE, rows, List.of(write.key()));
         var ask = ask(request, () -> model.acknowledged(write, checks.now()));
         return new Ask(ask.request(), ask.then(), failure -> {
-            if (failure instanceof TransportFailure known && !known.mayHaveEffect()) {
+            if (failure instanceof TransportFailure transportFailure && !transportFailure.mayHaveEffect()) {
                 model.rejected(write);
             }
             return Done.INSTANCE;
@@ -235,14 +235,14 @@ final class StatementWorkload implements SideWorkload {
     private Ask readCounter(RequestRef origin) {
         var cql = "SELECT total FROM " + quoted(counters) + " WHERE key = " + literal(counterKey);
         return query(request(cql, READ, counters, List.of(counterKey)), page -> {
-            long found = page.rows().isEmpty() ? 0 : page.rows().get(0).get(0).longAt(0);
+            long count = page.rows().isEmpty() ? 0 : page.rows().get(0).get(0).longAt(0);
             long due = counter.counted();
-            counter.foundCount(found, due).ifPresent(violation -> {
+            counter.foundCount(count, due).ifPresent(violation -> {
                 var named = violation
                         .prefixed("a counter read" + describe(origin) + ", ")
                         .withRequests(List.of(origin));
                 checks.reportCounter(
-                        new PartitionId(counters, counterKey), named, counter, found, due, Optional.of(origin));
+                        new PartitionId(counters, counterKey), named, counter, count, due, Optional.of(origin));
             });
             return Done.INSTANCE;
         });
@@ -255,7 +255,7 @@ final class StatementWorkload implements SideWorkload {
         private final RequestRef origin;
         private final int pageSize = random.nextBoolean() ? 2 : statements.limit();
         private final Duration began = checks.now();
-        private final List<ResultRow> found = new ArrayList<>();
+        private final List<ResultRow> returnedRows = new ArrayList<>();
 
         Reading(RandomStatements.Select select, RequestType type, RequestRef origin) {
             this.select = select;
@@ -267,16 +267,16 @@ final class StatementWorkload implements SideWorkload {
             var partitions = type == SCAN ? List.<Key>of() : select.query().keys();
             var paging = new CqlRequest.Paging(pageSize, state);
             return query(new CqlRequest(select.cql(), type, rows, partitions, QUORUM, paging), page -> {
-                page.rows().forEach(row -> found.add(decode(row)));
+                page.rows().forEach(row -> returnedRows.add(decode(row)));
                 return page.next().isPresent() ? page(page.next()) : check();
             });
         }
 
         private Step check() {
-            model.check(select.query(), found, began, checks.now()).ifPresent(problem -> {
+            model.check(select.query(), returnedRows, began, checks.now()).ifPresent(problem -> {
                 var paging = pageSize == Integer.MAX_VALUE ? "" : ", in pages of " + pageSize;
                 var context = "a query" + describe(origin) + " returned a wrong result (" + select.cql() + paging
-                        + ": rows " + found + "): ";
+                        + ": rows " + returnedRows + "): ";
                 var read = Optional.of(origin);
                 checks.report(
                         new PartitionId(rows, problem.key()),

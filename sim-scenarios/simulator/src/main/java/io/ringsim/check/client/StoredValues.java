@@ -68,10 +68,14 @@ public final class StoredValues {
                 items.add(
                         cell.column().equals(TableRequests.COLUMN)
                                 ? item(row, name, cell)
-                                : cqlItem(row.clustering().isEmpty() ? "" : number(row.clustering()) + ".", cell));
+                                : cqlItem(rowPrefix(row), cell));
             }
         }
         return new StoredValues(items.stream());
+    }
+
+    private static String rowPrefix(Row row) {
+        return row.clustering().isEmpty() ? "" : number(row.clustering()) + ".";
     }
 
     private static Item item(Row row, String name, Cell cell) {

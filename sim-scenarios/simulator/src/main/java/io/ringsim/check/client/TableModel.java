@@ -137,7 +137,7 @@ final class TableModel {
     void resume(Partition held) {
         var timestamps = StoredValues.of(held).timestamps();
         writes.values().stream()
-                .flatMap(some -> some.values().stream())
+                .flatMap(cellWrites -> cellWrites.values().stream())
                 .filter(write -> write.key().equals(held.key()) && !timestamps.contains(write.timestamp()))
                 .forEach(lost -> acknowledged.remove(lost.timestamp()));
     }
@@ -147,11 +147,11 @@ final class TableModel {
         var read = new Read(query, began, ended);
         var unchecked = new ArrayDeque<>(rows);
         for (var key : query.keys()) {
-            int found = 0;
+            int returnedRows = 0;
             for (int id : query.ids()) {
-                if (found == query.perPartition()
+                if (returnedRows == query.perPartition()
                         || rows.size() - unchecked.size() == query.limit()
-                        || (id == STATIC_ROW && found > 0)) {
+                        || (id == STATIC_ROW && returnedRows > 0)) {
                     break;
                 }
                 var next = unchecked.peek();
@@ -160,7 +160,7 @@ final class TableModel {
                 if (violation.isPresent()) {
                     return violation;
                 }
-                found += isReturned ? 1 : 0;
+                returnedRows += isReturned ? 1 : 0;
             }
         }
         return unchecked.stream()
@@ -261,7 +261,7 @@ final class TableModel {
             var violation =
                     Violation.of(kind, actual + ", but " + cell.column() + " must be " + expected + " (" + cause + ")");
             var missed = suspects.stream()
-                    .flatMap(each -> lastAcknowledged(each).stream())
+                    .flatMap(suspect -> lastAcknowledged(suspect).stream())
                     .toList();
             return Optional.of(new Problem(cell.key(), new Contradiction(violation, missed)));
         }

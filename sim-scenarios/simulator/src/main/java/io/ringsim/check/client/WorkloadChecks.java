@@ -138,7 +138,7 @@ public final class WorkloadChecks implements AttemptObserver {
         var partition = writes.partition(attempt.request().key());
         registers
                 .ended(attempt, clients.isFinalRead(attempt))
-                .ifPresent(found -> add(partition, found.anomaly(), found.missed()));
+                .ifPresent(finding -> add(partition, finding.anomaly(), finding.missed()));
         registers
                 .unrepaired(attempt, replica -> valueOn(replica, attempt))
                 .ifPresent(violation -> add(partition, Anomaly.of(violation), Optional.empty()));
@@ -160,7 +160,7 @@ public final class WorkloadChecks implements AttemptObserver {
                         .plannedOn(first, state.knowledge().view());
                 var check = state.schema()
                         .keyspace(keyspace)
-                        .map(known -> levels(known.keyspace().replication()));
+                        .map(definition -> levels(definition.keyspace().replication()));
                 if (check.isPresent() && check.get().check(attempt, key, view).isEmpty()) {
                     return Optional.empty();
                 }
@@ -396,19 +396,19 @@ public final class WorkloadChecks implements AttemptObserver {
         }
 
         @Override
-        public boolean mayHaveLostCopy(Register.Guaranteed known) {
-            return rules.mayHaveLostCopy(writes.visible(known.version(), known.proof()));
+        public boolean mayHaveLostCopy(Register.Guaranteed guarantee) {
+            return rules.mayHaveLostCopy(writes.visible(guarantee.version(), guarantee.proof()));
         }
 
         @Override
-        public Optional<Exemption> mayMiss(Register.Guaranteed known, Attempt read) {
-            var write = writes.visible(known.version(), known.proof());
+        public Optional<Exemption> mayMiss(Register.Guaranteed guarantee, Attempt read) {
+            var write = writes.visible(guarantee.version(), guarantee.proof());
             return rules.mayMiss(write, Register.reach(read), Duration.ZERO, read.began(), read.ended());
         }
 
         @Override
-        public boolean isOnAnyReplica(Register.Guaranteed known) {
-            var write = writes.visible(known.version(), known.proof());
+        public boolean isOnAnyReplica(Register.Guaranteed guarantee) {
+            var write = writes.visible(guarantee.version(), guarantee.proof());
             return replicas.anyHas(write.partition(), write.isIn());
         }
     }

@@ -60,11 +60,11 @@ record AlterRules(RunHistory history) {
 
     /** Returns the fewest common replicas under any strategies that the two coordinators may have used. */
     private int least(String keyspace, Reach writer, List<Integer> ofWriter, Reach reader, List<Integer> ofReader) {
-        var all = history.rings().replications().all(keyspace);
+        var replications = history.rings().replications().all(keyspace);
         int least = Integer.MAX_VALUE;
         for (int written : ofWriter) {
             for (int read : ofReader) {
-                var overlap = overlapOf(all.subList(Math.min(written, read), Math.max(written, read) + 1));
+                var overlap = overlapOf(replications.subList(Math.min(written, read), Math.max(written, read) + 1));
                 least = Math.min(least, written <= read ? overlap.of(writer, reader) : overlap.of(reader, writer));
             }
         }

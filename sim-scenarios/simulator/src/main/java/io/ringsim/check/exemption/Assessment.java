@@ -83,10 +83,10 @@ public final class Assessment {
     @Override
     public String toString() {
         var text = new StringBuilder("needs ").append(needed);
-        nodes.forEach((standing, some) -> text.append("; ")
+        nodes.forEach((standing, ids) -> text.append("; ")
                 .append(standing.words)
                 .append(": ")
-                .append(some.stream().map(NodeId::value).collect(Collectors.joining(", "))));
+                .append(ids.stream().map(NodeId::value).collect(Collectors.joining(", "))));
         return text.toString();
     }
 }

@@ -27,7 +27,7 @@ final class GapRules {
     private final RunHistory history;
     private final RingHistory rings;
     private final PartitionId partition;
-    private final List<Gap> found = new ArrayList<>();
+    private final List<Gap> gaps = new ArrayList<>();
 
     GapRules(RunHistory history, PartitionId partition) {
         this.ring = history.ring();
@@ -47,8 +47,8 @@ final class GapRules {
         rings.changes().forEach(this::changedReplicas);
         rings.reports().forEach(this::reportedMissing);
         rings.refills().forEach(this::notStreamed);
-        found.sort(Comparator.comparing(Gap::at));
-        return new Gaps(found);
+        gaps.sort(Comparator.comparing(Gap::at));
+        return new Gaps(gaps);
     }
 
     /** Periodic sync acknowledges a write before its fsync. Cassandra treats Paxos state alike. */
@@ -60,7 +60,7 @@ final class GapRules {
             copy = new Loss.Copy(unchanged, unchanged, true);
         }
         if (copy != null) {
-            found.add(new Gap(
+            gaps.add(new Gap(
                     ReplicaRules.unsyncedWrite(loss),
                     loss.node(),
                     loss.at(),
@@ -186,7 +186,7 @@ final class GapRules {
             Exemption exemption, NodeId owner, Duration at, Duration until, List<NodeId> kept, boolean hasAllSources) {
         boolean sparesQuorums = hasAllSources && replicationAt(at).replicationFactor(rings.latest()) > 1;
         boolean sparesPaxos = sparesQuorums && ring.settings().engine().protectsPaxosState();
-        found.add(new Gap(
+        gaps.add(new Gap(
                 exemption,
                 owner,
                 at,

@@ -59,9 +59,9 @@ record GossipRules() implements ProtocolRules {
         if (states.isEmpty()) {
             return Optional.empty();
         }
-        var known = states.get(states.size() - 1).knowledge().view().ring();
+        var believedRing = states.get(states.size() - 1).knowledge().view().ring();
         var replication = rings.replications().at(partition.table().keyspace(), read.sent());
-        var used = NaiveReplicas.of(replication, known, partition.key().token());
+        var used = NaiveReplicas.of(replication, believedRing, partition.key().token());
         boolean isCurrent = rings.replicasAt(read.sent(), partition).containsAll(used);
         return isCurrent ? Optional.empty() : Optional.of(ReadRules.staleView(read.coordinator()));
     }

@@ -39,13 +39,22 @@ public final class RefillRules {
             if (!gain.isBegun() || !hasGained) {
                 continue;
             }
-            // An alter whose coordinator crashed can take effect after the repair that was to follow it.
-            for (var refill : gain.wasInterrupted() ? ring.operations() : unfinished(ring)) {
-                boolean wouldFill = refill.is(Repair.class)
-                        || (refill.is(Rebuild.class) && sharesGapsOf(ring, node, refill.node()));
-                if (wouldFill && refill.started().compareTo(gain.started()) >= 0) {
-                    return Optional.of(didNotComplete(refill.isCompleted() ? gain : refill));
-                }
+            var exemption = missedRefill(ring, node, gain);
+            if (exemption.isPresent()) {
+                return exemption;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the exemption for a repair or rebuild that was to fill the gained ranges, but may not have. */
+    private static Optional<Exemption> missedRefill(RingInspector ring, NodeId node, TrackedOperation gain) {
+        // An alter whose coordinator crashed can take effect after the repair that was to follow it.
+        for (var refill : gain.wasInterrupted() ? ring.operations() : unfinished(ring)) {
+            boolean wouldFill =
+                    refill.is(Repair.class) || (refill.is(Rebuild.class) && sharesGapsOf(ring, node, refill.node()));
+            if (wouldFill && refill.started().compareTo(gain.started()) >= 0) {
+                return Optional.of(didNotComplete(refill.isCompleted() ? gain : refill));
             }
         }
         return Optional.empty();

@@ -59,8 +59,9 @@ public final class ReplicaOverlap {
 
     /** Returns the minimum number of common replicas; 0 or less if the requests may have none. */
     public int of(Reach earlier, Reach later) {
-        int all = replicas.values().stream().mapToInt(Integer::intValue).sum();
-        int most = count(earlier, first) + count(later, last) - all;
+        int replicaCount =
+                replicas.values().stream().mapToInt(Integer::intValue).sum();
+        int most = count(earlier, first) + count(later, last) - replicaCount;
         for (var datacenter : replicas.entrySet()) {
             var name = datacenter.getKey();
             most = Math.max(most, countIn(name, earlier, first) + countIn(name, later, last) - datacenter.getValue());

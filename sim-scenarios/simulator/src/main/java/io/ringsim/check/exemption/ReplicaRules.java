@@ -480,11 +480,13 @@ public final class ReplicaRules {
         }
         Optional<Exemption> lost = Optional.empty();
         for (var node : holders) {
-            var own = unsyncedWrite(write, node);
-            if (own.isEmpty() && write.acknowledgedBy().contains(node) && wasReplica(write, node, Duration.ZERO)) {
+            var lostOnNode = unsyncedWrite(write, node);
+            if (lostOnNode.isEmpty()
+                    && write.acknowledgedBy().contains(node)
+                    && wasReplica(write, node, Duration.ZERO)) {
                 return Optional.empty();
             }
-            lost = lost.or(() -> own);
+            lost = lost.or(() -> lostOnNode);
         }
         lost = lost.or(() -> displacedHolder(write, holders));
         return lost.isEmpty() && alters.isLoweredSince(write)

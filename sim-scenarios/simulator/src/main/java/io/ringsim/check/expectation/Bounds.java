@@ -49,7 +49,14 @@ public record Bounds(long min, long max) {
 
     /** Evaluates a monotonically increasing count. Once the count exceeds the maximum, the result is final. */
     Finding evaluate(String name, long value) {
-        var limits = max == Long.MAX_VALUE ? "at least " + min : min == 0 ? "at most " + max : min + " to " + max;
-        return new Finding(name + " " + limits, min <= value && value <= max, value <= max, Long.toString(value));
+        return new Finding(
+                name + " " + describeLimits(), min <= value && value <= max, value <= max, Long.toString(value));
+    }
+
+    private String describeLimits() {
+        if (max == Long.MAX_VALUE) {
+            return "at least " + min;
+        }
+        return min == 0 ? "at most " + max : min + " to " + max;
     }
 }

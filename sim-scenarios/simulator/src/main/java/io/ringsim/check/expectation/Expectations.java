@@ -56,8 +56,9 @@ public final class Expectations {
 
     /** Returns the JSON Schema of each kind. */
     public static List<String> schemas() {
-        var own = KINDS.values().stream().map(kind -> kind.form().schema().json());
-        return Stream.concat(own, ThresholdReader.schemas().stream()).toList();
+        var kindSchemas =
+                KINDS.values().stream().map(kind -> kind.form().schema().json());
+        return Stream.concat(kindSchemas, ThresholdReader.schemas().stream()).toList();
     }
 
     /** Returns an expectation as an entry of {@code expect:}. */
@@ -74,14 +75,14 @@ public final class Expectations {
 
     /** Parses an entry of {@code expect:}. One that names a group of nodes yields an expectation for each node. */
     public static List<Expectation> readAll(Keys keys, ScenarioSymbols symbols) {
-        var all = new ArrayList<Expectation>();
+        var expectations = new ArrayList<Expectation>();
         int errors = symbols.problems().errors().size();
         for (var entry : perNode(keys, symbols)) {
             if (symbols.problems().errors().size() == errors) {
-                read(entry, symbols).ifPresent(all::add);
+                read(entry, symbols).ifPresent(expectations::add);
             }
         }
-        return all;
+        return expectations;
     }
 
     private static List<Keys> perNode(Keys keys, ScenarioSymbols symbols) {

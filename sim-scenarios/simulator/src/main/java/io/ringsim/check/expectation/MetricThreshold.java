@@ -140,7 +140,8 @@ public record MetricThreshold(
         var worst = whole;
         var unchecked = new StringJoiner(" or ", "; not checked ", " (too few requests)").setEmptyValue("");
         var readings = query.readPhases(bound, run);
-        boolean differ = readings.values().stream().anyMatch(one -> one.hasValue() && one.value() != whole.value());
+        boolean differ =
+                readings.values().stream().anyMatch(reading -> reading.hasValue() && reading.value() != whole.value());
         for (var entry : readings.entrySet()) {
             var phase = entry.getKey();
             var reading = entry.getValue();
@@ -202,19 +203,7 @@ public record MetricThreshold(
 
     private Finding evaluate(Observations run, Measurements measurements, String suffix) {
         var query = query(measurements.table());
-        var reading = query.read(measurements);
-        if (window.isPresent()) {
-            var worst = new WorstWindow(query, reading);
-            query.slide(window.get(), measurements, worst::add);
-            reading = worst.reading;
-        }
-        var ofPhases = boundOfPhases(query);
-        if (ofPhases.isPresent()
-                && reading.hasValue()
-                && (measurements.phases().size() > 1
-                        || !measurements.extension().isEmpty())) {
-            reading = inWorstPhase(query, reading, ofPhases.get(), measurements);
-        }
+        var reading = worstReading(query, measurements);
         boolean isOfClients = query.row().source() == MetricTable.Source.REQUESTS;
         boolean isComplete = isOfClients
                 && measurements.declared().series().isEmpty()
@@ -247,6 +236,24 @@ public record MetricThreshold(
         }
         var decided = holds ? Optional.<Duration>empty() : reading.at();
         return new Finding(name(), holds, !isComplete && !staysOutside, detail, decided, Optional.empty(), missed);
+    }
+
+    /** Returns the reading of the worst window or phase, if the threshold applies to each, and otherwise of the whole time. */
+    private Reading worstReading(MetricQuery query, Measurements measurements) {
+        var reading = query.read(measurements);
+        if (window.isPresent()) {
+            var worst = new WorstWindow(query, reading);
+            query.slide(window.get(), measurements, worst::add);
+            reading = worst.reading;
+        }
+        var ofPhases = boundOfPhases(query);
+        if (ofPhases.isPresent()
+                && reading.hasValue()
+                && (measurements.phases().size() > 1
+                        || !measurements.extension().isEmpty())) {
+            reading = inWorstPhase(query, reading, ofPhases.get(), measurements);
+        }
+        return reading;
     }
 
     /** The window whose value is farthest outside the bounds, or else closest to them. */

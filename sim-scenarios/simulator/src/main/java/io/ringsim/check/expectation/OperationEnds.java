@@ -94,7 +94,10 @@ public record OperationEnds(String operation, NodeId node, Outcome outcome, Opti
 
     @Override
     public Premise premise() {
-        return outcome != Outcome.COMPLETED ? Premise.TIMELINE : within.isPresent() ? Premise.RING : Premise.NONE;
+        if (outcome != Outcome.COMPLETED) {
+            return Premise.TIMELINE;
+        }
+        return within.isPresent() ? Premise.RING : Premise.NONE;
     }
 
     @Override

@@ -37,6 +37,7 @@ public record ReplicasAgree() implements Expectation {
         var detail = violations.stream().map(Violation::message).collect(Collectors.joining("; "));
         return new Finding("replicas agree", violations.isEmpty(), true, detail)
                 .about(violations.stream()
-                        .min(Comparator.comparing(found -> found.location().isEmpty())));
+                        .min(Comparator.comparing(
+                                violation -> violation.location().isEmpty())));
     }
 }

@@ -72,11 +72,12 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
         var groups = new TreeMap<Dimension, String>();
         var possible = possible(symbols.timeline(), symbols.workloads(), symbols.traffic(), symbols.datacenters());
         for (var by : DIMENSIONS) {
-            keys.read(
-                            key(by),
-                            name -> by.isPhase()
-                                    ? symbols.isInInvalidStep(name) ? name : step(by, name, symbols.timeline(), groups)
-                                    : narrow(by, name, possible, groups))
+            keys.read(key(by), name -> {
+                        if (!by.isPhase()) {
+                            return narrow(by, name, possible, groups);
+                        }
+                        return symbols.isInInvalidStep(name) ? name : step(by, name, symbols.timeline(), groups);
+                    })
                     .ifPresent(name -> groups.put(by, name));
         }
         return Optional.of(new RequestSelector(groups));
@@ -84,7 +85,7 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
 
     private static String narrow(
             Dimension by, String text, List<Possible> possible, SortedMap<Dimension, String> earlier) {
-        var names = possible.stream().map(one -> one.of(by)).distinct().toList();
+        var names = possible.stream().map(request -> request.of(by)).distinct().toList();
         var name = Suggestion.sameWord(text, names).orElse(text);
         // Without names, the workload is missing or invalid, which has its own error.
         if (!names.isEmpty() && !names.contains(name)) {
@@ -92,7 +93,7 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
                     "no request" + new RequestSelector(earlier) + " has " + by.word() + " " + name,
                     Suggestion.remedy(name, names));
         }
-        possible.removeIf(one -> !one.of(by).equals(name));
+        possible.removeIf(request -> !request.of(by).equals(name));
         return name;
     }
 
@@ -161,7 +162,7 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
             Map<TableId, TableTraffic> traffic,
             List<String> datacenters) {
         return possible(timeline, workloads, traffic, datacenters).stream()
-                .map(one -> one.of(by))
+                .map(request -> request.of(by))
                 .distinct()
                 .toList();
     }
@@ -171,36 +172,41 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
             List<Workload> workloads,
             Map<TableId, TableTraffic> traffic,
             List<String> datacenters) {
-        var all = new ArrayList<Possible>();
+        var requests = new ArrayList<Possible>();
         if (!CqlStep.of(timeline).isEmpty()) {
             for (var type : List.of(RequestType.WRITE, RequestType.READ, RequestType.SCAN, RequestType.SCHEMA)) {
                 datacenters.forEach(datacenter ->
-                        all.add(new Possible(CqlStep.WORKLOAD, type, ConsistencyLevel.QUORUM, datacenter)));
+                        requests.add(new Possible(CqlStep.WORKLOAD, type, ConsistencyLevel.QUORUM, datacenter)));
             }
         }
         traffic.forEach((table, declared) -> {
             for (var type : List.of(RequestType.READ, RequestType.WRITE)) {
                 if ((type.isWrite() ? declared.writes() : declared.reads()).peak() > 0) {
-                    datacenters.forEach(
-                            datacenter -> all.add(new Possible(table.toString(), type, declared.level(), datacenter)));
+                    datacenters.forEach(datacenter ->
+                            requests.add(new Possible(table.toString(), type, declared.level(), datacenter)));
                 }
             }
         });
         for (var workload : workloads) {
-            var homes = new ArrayList<>(workload.datacenter().map(List::of).orElse(datacenters));
-            for (var step : timeline) {
-                if (step.action() instanceof ClientStep.Move move && move.moves(workload)) {
-                    homes.add(move.datacenter());
-                }
-            }
-            for (var datacenter : homes) {
+            for (var datacenter : homes(workload, timeline, datacenters)) {
                 for (var type : RequestType.values()) {
                     workload.levelsOf(type)
-                            .forEach(level -> all.add(new Possible(workload.name(), type, level, datacenter)));
+                            .forEach(level -> requests.add(new Possible(workload.name(), type, level, datacenter)));
                 }
             }
         }
-        return all;
+        return requests;
+    }
+
+    /** Returns the datacenters in which the clients of a workload start, and those to which they move. */
+    private static List<String> homes(Workload workload, List<Step> timeline, List<String> datacenters) {
+        var homes = new ArrayList<>(workload.datacenter().map(List::of).orElse(datacenters));
+        for (var step : timeline) {
+            if (step.action() instanceof ClientStep.Move move && move.moves(workload)) {
+                homes.add(move.datacenter());
+            }
+        }
+        return homes;
     }
 
     private void write(InlineYaml yaml) {

@@ -65,12 +65,12 @@ public final class ScenarioMetrics {
      * @throws io.ringsim.input.MalformedTextException otherwise
      */
     public static String require(String name, ScenarioSymbols symbols) {
-        var found = symbols.metrics().find(name);
+        var queries = symbols.metrics().find(name);
         boolean hasClients = symbols.hasClients()
                 || symbols.hasBackgroundTraffic()
                 || !CqlStep.of(symbols.timeline()).isEmpty();
         KeyType.require(
-                hasClients || found.isEmpty() || found.get(0).row().source() != Source.REQUESTS,
+                hasClients || queries.isEmpty() || queries.get(0).row().source() != Source.REQUESTS,
                 "the scenario has no clients, so no request can be measured",
                 "give a table reads: or writes:, add a workload, or use another metric");
         symbols.metrics().require(name, subjects(symbols));

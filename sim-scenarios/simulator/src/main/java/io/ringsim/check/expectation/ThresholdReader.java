@@ -71,7 +71,11 @@ final class ThresholdReader {
         var withNode = selectors.optionalKey(NODE, "word");
         var schemas = new ArrayList<String>();
         for (var key : NAMING_KEYS) {
-            var bound = key.equals(BYTES_IN) || key.equals(BYTES_OUT) ? "size" : key.equals(SKEW) ? RATIO : "bound";
+            var bound = switch (key) {
+                case BYTES_IN, BYTES_OUT -> "size";
+                case SKEW -> RATIO;
+                default -> "bound";
+            };
             var named = MappingSchema.EMPTY
                     .requiredKey(key, "word")
                     .optionalKey("min", bound)
@@ -126,7 +130,8 @@ final class ThresholdReader {
                 && !bounds.has("min")
                 && !bounds.has("max")
                 && bounds.misspelled(List.of("min", "max")).isEmpty()) {
-            var example = name.map(found -> symbols.metrics().find(found).get(0).example());
+            var example =
+                    name.map(metric -> symbols.metrics().find(metric).get(0).example());
             bounds.error("neither min nor max is given", "use max: " + example.orElse("LIMIT"));
         }
         if (bounds != keys) {
@@ -143,25 +148,29 @@ final class ThresholdReader {
                 new MetricThreshold(name.get(), isMinimum ? max : min, isMinimum ? min : max, selector, node, window);
         try {
             check(threshold, symbols);
-            if (threshold.needsEveryUpdate() && skipsUpdates(symbols)) {
-                symbols.problems()
-                        .warning(
-                                keys.placeOf(key),
-                                "in a steady state, background traffic updates this metric only every 2% of the state's length",
-                                "for the exact value in each window, use model.shortcuts.skip_steady_updates: false");
-            }
-            if (symbols.hasBackgroundTraffic()
-                    && threshold.query(symbols.metrics()).row().statistic().equals(Optional.of(RequestStatistic.MAX))) {
-                symbols.problems()
-                        .warning(
-                                keys.placeOf(key),
-                                "the maximum of declared traffic is that of a sample, so it is about its p99.99",
-                                "bound a percentile, such as p999");
-            }
+            warnIfImprecise(threshold, key, keys, symbols);
             return Optional.of(threshold);
         } catch (MalformedTextException invalid) {
             keys.error(key, invalid.description(), invalid.remedy());
             return Optional.empty();
+        }
+    }
+
+    private static void warnIfImprecise(MetricThreshold threshold, String key, Keys keys, ScenarioSymbols symbols) {
+        if (threshold.needsEveryUpdate() && skipsUpdates(symbols)) {
+            symbols.problems()
+                    .warning(
+                            keys.placeOf(key),
+                            "in a steady state, background traffic updates this metric only every 2% of the state's length",
+                            "for the exact value in each window, use model.shortcuts.skip_steady_updates: false");
+        }
+        if (symbols.hasBackgroundTraffic()
+                && threshold.query(symbols.metrics()).row().statistic().equals(Optional.of(RequestStatistic.MAX))) {
+            symbols.problems()
+                    .warning(
+                            keys.placeOf(key),
+                            "the maximum of declared traffic is that of a sample, so it is about its p99.99",
+                            "bound a percentile, such as p999");
         }
     }
 

@@ -46,14 +46,14 @@ record Violated(String invariant) implements Expectation {
     @Override
     public Finding evaluate(Observations run) {
         var result = run.checks().getOrDefault(invariant, CheckResult.of(0, List.of()));
-        var found = result.violations();
+        var violations = result.violations();
         String otherwise =
                 result.status() == CheckResult.Status.PASSED ? "the check passed" : "the check examined nothing";
         return new Finding(
                         "the check '" + invariant + "' fails",
-                        !found.isEmpty(),
-                        found.isEmpty(),
-                        found.isEmpty() ? otherwise : found.get(0).message())
-                .about(found.stream().findFirst());
+                        !violations.isEmpty(),
+                        violations.isEmpty(),
+                        violations.isEmpty() ? otherwise : violations.get(0).message())
+                .about(violations.stream().findFirst());
     }
 }

@@ -49,24 +49,24 @@ public record WritesLost(Bounds bounds) implements Expectation {
     public Finding evaluate(Observations run) {
         var clients = run.clients();
         var lost = run.lostWrites();
-        var found = bounds.evaluate("acknowledged writes lost", lost.size());
+        var finding = bounds.evaluate("acknowledged writes lost", lost.size());
         var unread = clients.stream()
-                .flatMap(some -> some.history().unread().stream())
+                .flatMap(workload -> workload.history().unread().stream())
                 .toList();
         var count = unread.isEmpty()
-                ? found.detail()
+                ? finding.detail()
                 : "the number is unknown, because the final read of " + Amounts.count(unread.size(), "key")
-                        + " failed (first " + unread.get(0) + "); known to be lost: " + found.detail();
+                        + " failed (first " + unread.get(0) + "); known to be lost: " + finding.detail();
         var detail = Stream.concat(Stream.of(count), lost.stream().limit(1).map(Violation::message))
                 .collect(Collectors.joining("; "));
         boolean isKnown = unread.isEmpty() || bounds.max() == Long.MAX_VALUE;
-        boolean isMet = found.holds() && isKnown;
+        boolean isMet = finding.holds() && isKnown;
         // A loss is not the reason for a failure if there were too few, or if their number is unknown.
         boolean showsLoss = isMet || lost.size() > bounds.max();
         return new Finding(
-                        found.name(),
+                        finding.name(),
                         isMet,
-                        found.isOpen() && !clients.stream().allMatch(RunningWorkload::isDone),
+                        finding.isOpen() && !clients.stream().allMatch(RunningWorkload::isDone),
                         detail)
                 .about(showsLoss ? lost.stream().findFirst() : Optional.empty());
     }

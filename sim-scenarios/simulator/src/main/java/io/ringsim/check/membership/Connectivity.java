@@ -54,11 +54,11 @@ final class Connectivity {
 
         /** Returns how long the fault had affected heartbeats by the given time. */
         Duration lengthBefore(Duration time) {
-            return began().compareTo(time) >= 0
-                    ? Duration.ZERO
-                    : min(time, fault == null ? time : fault.ended())
-                            .minus(began())
-                            .plus(lag);
+            if (began().compareTo(time) >= 0) {
+                return Duration.ZERO;
+            }
+            var end = min(time, fault == null ? time : fault.ended());
+            return end.minus(began()).plus(lag);
         }
 
         private Duration lastEffect(Duration now) {
@@ -161,9 +161,9 @@ final class Connectivity {
     }
 
     List<Disturbance> disturbances() {
-        var all = faults.all();
-        while (faultsSeen < all.size()) {
-            effectOf(all.get(faultsSeen++)).ifPresent(disturbances::add);
+        var periods = faults.all();
+        while (faultsSeen < periods.size()) {
+            effectOf(periods.get(faultsSeen++)).ifPresent(disturbances::add);
         }
         return disturbances;
     }

@@ -92,9 +92,10 @@ public final class MembershipChecks implements RingObserver {
         if (latency instanceof Latency.Exponential exponential) {
             return exponential.mean().multipliedBy(5); // about its p99
         }
-        return latency instanceof Latency.LogNormal skewed
-                ? skewed.p99()
-                : latency instanceof Latency.Uniform uniform ? uniform.max() : latency.median();
+        if (latency instanceof Latency.LogNormal skewed) {
+            return skewed.p99();
+        }
+        return latency instanceof Latency.Uniform uniform ? uniform.max() : latency.median();
     }
 
     @Override
@@ -117,15 +118,19 @@ public final class MembershipChecks implements RingObserver {
     }
 
     private void updateActivity(NodeId node, Duration now) {
-        var view = views.get(node);
-        boolean isDraining = ring.isShuttingDown(node);
-        var activity = view == null && !isDraining
-                ? Activity.STOPPED
-                : view != null && takesPart(node) ? Activity.ACTIVE : Activity.IDLE;
+        var activity = activityOf(node);
         if (activity != links.activity(node)) {
             review();
             links.set(node, activity, now);
         }
+    }
+
+    private Activity activityOf(NodeId node) {
+        boolean isDraining = ring.isShuttingDown(node);
+        if (views.get(node) == null) {
+            return isDraining ? Activity.IDLE : Activity.STOPPED;
+        }
+        return takesPart(node) ? Activity.ACTIVE : Activity.IDLE;
     }
 
     /** A peer can have announced the node's removal without the node's knowledge. */

@@ -143,7 +143,9 @@ public final class StatementChecks {
             if (!missing.isEmpty()) {
                 var cause = rules.hazard(TableHistory.asWrite(missing.get(0)), replica);
                 tally.violation(neverReceived(
-                        replica, missing, cause.map(known -> "; " + known).orElse("")));
+                        replica,
+                        missing,
+                        cause.map(exemption -> "; " + exemption).orElse("")));
             }
         });
         return tally.result();

@@ -57,13 +57,13 @@ final class TableHistory {
      */
     TableHistory(
             TableId table,
-            List<StatementAttempt> all,
+            List<StatementAttempt> allCalls,
             Duration settled,
             BiFunction<StatementAttempt, StatementAttempt, Optional<Exemption>> mayMiss,
             Function<StatementAttempt, List<TrackedOperation>> restores) {
         this.restores = restores;
         this.name = table.toString();
-        this.calls = all.stream()
+        this.calls = allCalls.stream()
                 .filter(call -> call.table().id().equals(table))
                 .sorted(Comparator.comparing(StatementAttempt::number))
                 .toList();
@@ -194,7 +194,7 @@ final class TableHistory {
                 write -> clearedBy(write, read).ifPresent(clear -> checkReturned(write, clear, read, deletes)));
         var last = earlier.stream()
                 .filter(call -> call.isAcknowledged() && isDue(call, read, created))
-                .reduce((one, later) -> later);
+                .reduce((previous, later) -> later);
         if (last.isEmpty()) {
             return;
         }
@@ -302,15 +302,20 @@ final class TableHistory {
     CheckResult checkSchema() {
         var violations = calls.stream()
                 .filter(call -> call.kind() == Kind.READ && !isBefore(call.start(), settled))
-                .flatMap(read -> read.isAcknowledged()
-                        ? schemaViolations(read)
-                        : read.response().status() == Status.INVALID ? lostCreates() : Stream.empty())
+                .flatMap(this::violationsOfSettledRead)
                 .distinct()
                 .toList();
         long examined = changes.stream()
                 .filter(call -> call.isAcknowledged() && call.kind() != Kind.TRUNCATE)
                 .count();
         return CheckResult.of(examined, violations);
+    }
+
+    private Stream<Violation> violationsOfSettledRead(StatementAttempt read) {
+        if (read.isAcknowledged()) {
+            return schemaViolations(read);
+        }
+        return read.response().status() == Status.INVALID ? lostCreates() : Stream.empty();
     }
 
     private Stream<Violation> lostCreates() {
@@ -324,13 +329,13 @@ final class TableHistory {
 
     private Stream<Violation> schemaViolations(StatementAttempt read) {
         var columns = read.response().columns();
-        var found = creatorOf(read).filter(StatementAttempt::isPossible);
-        if (found.isEmpty()) {
+        var creator = creatorOf(read).filter(StatementAttempt::isPossible);
+        if (creator.isEmpty()) {
             return Stream.of(violation(
                     ViolationKind.SCHEMA_CHANGE_INVENTED,
                     name + " exists, but no accepted CREATE made it (its columns are " + columns + ")"));
         }
-        var create = found.get();
+        var create = creator.get();
         var created = createdBy(create);
         var undropped = acknowledged(Kind.DROP)
                 .filter(drop -> isBefore(created, drop.start()))
@@ -368,11 +373,12 @@ final class TableHistory {
      * another one changes the table. Schema changes may also fail while any other one is in progress.
      *
      * @param isDue selects the requests that had to succeed, as far as the health of the ring decides that
-     * @param all the requests to all tables
+     * @param allCalls the requests to all tables
      */
-    Availability checkAvailability(Predicate<StatementAttempt> isDue, List<StatementAttempt> all) {
+    Availability checkAvailability(Predicate<StatementAttempt> isDue, List<StatementAttempt> allCalls) {
         var tally = new CheckTally();
-        var allChanges = all.stream().filter(call -> call.kind().changesTable()).toList();
+        var allChanges =
+                allCalls.stream().filter(call -> call.kind().changesTable()).toList();
         var required = new ArrayList<StatementAttempt>();
         for (var call : calls) {
 
@@ -380,9 +386,8 @@ final class TableHistory {
             if (!isDue.test(call) || (isInvalid && (call.kind() == Kind.CREATE || !certainlyExists(call)))) {
                 continue;
             }
-            var exemption = call.isAcknowledged()
-                    ? Optional.<Exemption>empty()
-                    : concurrentChange(call, call.kind().changesTable() ? allChanges : changes);
+            var rivals = call.kind().changesTable() ? allChanges : changes;
+            var exemption = call.isAcknowledged() ? Optional.<Exemption>empty() : concurrentChange(call, rivals);
             if (exemption.isPresent()) {
                 tally.tolerate(
                         ViolationKind.REQUEST_FAILED,

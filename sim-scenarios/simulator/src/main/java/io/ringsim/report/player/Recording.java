@@ -60,8 +60,8 @@ public record Recording(
 
     /** The two nodes that exchange the messages of a stream plan. */
     public record Link(String plan, Set<NodeId> nodes) {
-        static Link of(String plan, NodeId one, NodeId other) {
-            return new Link(plan, new TreeSet<>(List.of(one, other)));
+        static Link of(String plan, NodeId node, NodeId peer) {
+            return new Link(plan, new TreeSet<>(List.of(node, peer)));
         }
     }
 

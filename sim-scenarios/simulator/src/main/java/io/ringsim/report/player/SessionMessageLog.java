@@ -51,9 +51,9 @@ final class SessionMessageLog {
 
     /** Returns the rows so far, in time order. */
     List<SessionMessage> rows() {
-        var all = new ArrayList<>(rows);
-        files.ifPresent(all::add);
-        acks.ifPresent(all::add);
-        return all;
+        var allRows = new ArrayList<>(rows);
+        files.ifPresent(allRows::add);
+        acks.ifPresent(allRows::add);
+        return allRows;
     }
 }

@@ -27,10 +27,10 @@ public final class Conditions {
     private static Function<List<NodeId>, Condition> ofEveryNode(String subject, String words, String text) {
         var kind = UpOrDownMark.read(words, List.of()).orElseGet(() -> kind(words, text));
         return nodes -> {
-            var each = nodes.stream()
+            var perNode = nodes.stream()
                     .map(UpOrDownMark.read(words, nodes).orElse(kind))
                     .toList();
-            return each.get(0).subject().equals(subject) ? each.get(0) : new EveryNode(subject, each);
+            return perNode.get(0).subject().equals(subject) ? perNode.get(0) : new EveryNode(subject, perNode);
         };
     }
 

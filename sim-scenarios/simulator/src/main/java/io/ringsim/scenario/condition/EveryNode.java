@@ -18,17 +18,17 @@ record EveryNode(String subject, List<Condition> each) implements Condition {
 
     @Override
     public boolean holds(Observations run) {
-        return all(run, one -> one.holds(run));
+        return all(run, condition -> condition.holds(run));
     }
 
     @Override
     public boolean isImminent(Observations run) {
-        return all(run, one -> one.isImminent(run));
+        return all(run, condition -> condition.isImminent(run));
     }
 
     private boolean all(Observations run, Predicate<Condition> test) {
         return each.stream()
-                        .allMatch(test.or(one -> run.find(new NodeId(one.subject()))
+                        .allMatch(test.or(condition -> run.find(new NodeId(condition.subject()))
                                 .filter(NodeInspector::isPresent)
                                 .isEmpty()))
                 && each.stream().anyMatch(test);
@@ -41,12 +41,12 @@ record EveryNode(String subject, List<Condition> each) implements Condition {
 
     @Override
     public boolean isArmed(Observations run) {
-        return each.stream().anyMatch(one -> one.isArmed(run));
+        return each.stream().anyMatch(condition -> condition.isArmed(run));
     }
 
     @Override
     public Optional<String> problem(List<Step> timeline) {
-        return each.stream().allMatch(one -> one.problem(timeline).isPresent())
+        return each.stream().allMatch(condition -> condition.problem(timeline).isPresent())
                 ? each.get(0).problem(timeline)
                 : Optional.empty();
     }

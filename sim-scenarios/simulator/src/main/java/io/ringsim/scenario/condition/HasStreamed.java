@@ -45,16 +45,17 @@ public record HasStreamed(NodeId node, Direction direction, double fraction) imp
 
     @Override
     public boolean holds(Observations run) {
-        var own = run.find(node).flatMap(NodeInspector::operation);
-        boolean isIdle = own.filter(operation -> !operation.isDone()).isEmpty();
+        var lastOperation = run.find(node).flatMap(NodeInspector::operation);
+        boolean isIdle = lastOperation.filter(operation -> !operation.isDone()).isEmpty();
         var ring = run.ring();
         if (direction == Direction.SENT) {
             // Until the node's own operation sends, its last outgoing plan is an earlier one.
-            return (isIdle || own.orElseThrow().bytesSent() > 0)
+            return (isIdle || lastOperation.orElseThrow().bytesSent() > 0)
                     && run.reportAfter(node, ring.streams().untilSent(node, fraction));
         }
         return (isIdle && run.reportAfter(node, ring.streams().untilReceived(node, fraction)))
-                || own.map(TrackedOperation::progress)
+                || lastOperation
+                        .map(TrackedOperation::progress)
                         .filter(progress -> progress.total() > 0
                                 && run.reportAfter(node, fraction * progress.total() - progress.bytes()))
                         .isPresent();

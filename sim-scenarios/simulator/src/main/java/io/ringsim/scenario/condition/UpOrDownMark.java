@@ -34,10 +34,10 @@ public record UpOrDownMark(NodeId node, boolean up, List<NodeId> group) implemen
     @Override
     public boolean holds(Observations run) {
         return run.find(node)
-                .filter(found -> up
-                        ? found.isUp()
-                        : (found.ownsTokens() || !found.isRunning() || found.mode() != Mode.STARTING)
-                                && found.isDown(group))
+                .filter(inspector -> up
+                        ? inspector.isUp()
+                        : (inspector.ownsTokens() || !inspector.isRunning() || inspector.mode() != Mode.STARTING)
+                                && inspector.isDown(group))
                 .isPresent();
     }
 
@@ -50,7 +50,8 @@ public record UpOrDownMark(NodeId node, boolean up, List<NodeId> group) implemen
     public boolean isArmed(Observations run) {
         return !up
                 || run.find(node)
-                        .filter(found -> !found.acceptsClients() || found.isPaused() || found.isDown(group))
+                        .filter(inspector ->
+                                !inspector.acceptsClients() || inspector.isPaused() || inspector.isDown(group))
                         .isPresent();
     }
 }

@@ -43,8 +43,8 @@ public record CorruptTransfer(NodeId node, int files) implements NodeFault {
 
     @Override
     public void inject(InjectionContext context) {
-        context.find(this, node).ifPresent(found -> {
-            found.disk().corruptFiles(files);
+        context.find(this, node).ifPresent(target -> {
+            target.disk().corruptFiles(files);
             context.recordInstant(this, node + ", " + files + " files", Injection.INSTANT);
         });
     }

@@ -47,8 +47,8 @@ public record DiskFull(NodeId node, Optional<Duration> duration) implements Node
 
     @Override
     public void inject(InjectionContext context) {
-        context.find(this, node).ifPresent(found -> {
-            var disk = found.disk();
+        context.find(this, node).ifPresent(target -> {
+            var disk = target.disk();
             disk.full(true);
             context.recordStart(this, node.toString(), duration, () -> disk.full(false));
         });

@@ -109,10 +109,10 @@ public final class FaultDraw {
 
     /** Returns all nodes in random order. The target comes first. */
     private List<NodeId> shuffled() {
-        var some = new ArrayList<>(nodes);
-        random.shuffle(some);
-        target.filter(some::remove).ifPresent(node -> some.add(0, node));
-        return some;
+        var shuffled = new ArrayList<>(nodes);
+        random.shuffle(shuffled);
+        target.filter(shuffled::remove).ifPresent(node -> shuffled.add(0, node));
+        return shuffled;
     }
 
     /**
@@ -120,10 +120,10 @@ public final class FaultDraw {
      * replaces.
      */
     List<NodeId> nodesToCrash() {
-        var some = shuffled();
-        some.removeIf(this::staysDead);
-        int count = some.isEmpty() || random.withProbability(0.6) ? 1 : 1 + random.nextInt(some.size());
-        return scenario.processes().sharedWith(some.subList(0, Math.min(count, some.size())));
+        var candidates = shuffled();
+        candidates.removeIf(this::staysDead);
+        int count = candidates.isEmpty() || random.withProbability(0.6) ? 1 : 1 + random.nextInt(candidates.size());
+        return scenario.processes().sharedWith(candidates.subList(0, Math.min(count, candidates.size())));
     }
 
     private boolean staysDead(NodeId node) {

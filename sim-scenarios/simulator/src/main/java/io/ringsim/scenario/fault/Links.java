@@ -41,10 +41,10 @@ public record Links(List<List<NodeId>> groups, boolean oneWay) {
     /** Returns the links of each direction: out of and into a single group, or from each group to each other group. */
     List<LinkSet> directions() {
         if (groups.size() == 1) {
-            var own = groups.get(0);
+            var group = groups.get(0);
             return List.of(
-                    (from, to) -> own.contains(from) && !own.contains(to),
-                    (from, to) -> own.contains(to) && !own.contains(from));
+                    (from, to) -> group.contains(from) && !group.contains(to),
+                    (from, to) -> group.contains(to) && !group.contains(from));
         }
         return groups.stream()
                 .limit(oneWay ? 1 : groups.size())
@@ -67,9 +67,10 @@ public record Links(List<List<NodeId>> groups, boolean oneWay) {
         if (hasAnyNode()) {
             return (groups.get(0).isEmpty() ? "the links to " : "the links from ") + names(target().nodes());
         }
-        return groups.isEmpty()
-                ? "every link"
-                : groups.stream().map(Links::names).collect(Collectors.joining(oneWay ? " -> " : " | "));
+        if (groups.isEmpty()) {
+            return "every link";
+        }
+        return groups.stream().map(Links::names).collect(Collectors.joining(oneWay ? " -> " : " | "));
     }
 
     private static String names(List<NodeId> nodes) {

@@ -146,10 +146,11 @@ public record MessageFault(
             return faultDraw
                     .verb(verb -> this == DELAY || (!verb.isStreaming() && (this == LOSS || verb.isIdempotent())))
                     .map(verb -> {
-                        List<NodeId> one = List.of(faultDraw.node());
-                        List<NodeId> some = faultDraw.nextBoolean() ? one : List.of();
-                        var links =
-                                faultDraw.nextBoolean() ? Links.fromTo(some, List.of()) : Links.fromTo(List.of(), some);
+                        List<NodeId> singleNode = List.of(faultDraw.node());
+                        List<NodeId> endpoints = faultDraw.nextBoolean() ? singleNode : List.of();
+                        var links = faultDraw.nextBoolean()
+                                ? Links.fromTo(endpoints, List.of())
+                                : Links.fromTo(List.of(), endpoints);
                         boolean isCounted = faultDraw.nextBoolean();
                         var delay = delay(faultDraw, SELECTED_DELAY_MILLIS_MAX);
                         Optional<Integer> next =
@@ -261,7 +262,8 @@ public record MessageFault(
     String detail() {
         var amount =
                 kind == Kind.DELAY ? Units.formatDuration(delay) : String.format(Locale.ROOT, "%.3g%%", rate * 100);
-        var prefix = kind == Kind.DELAY ? amount + " for " : rate < 1 ? amount + " of " : "";
+        var ratePrefix = rate < 1 ? amount + " of " : "";
+        var prefix = kind == Kind.DELAY ? amount + " for " : ratePrefix;
         return selector.map(messages -> prefix + messages).orElse(amount) + " on " + links;
     }
 

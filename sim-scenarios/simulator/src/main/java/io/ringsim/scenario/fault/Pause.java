@@ -63,8 +63,8 @@ public record Pause(NodeId node, Optional<Duration> duration) implements NodeFau
                     }
                 };
                 paused.sharingProcess()
-                        .forEach(each ->
-                                context.recordStart(new Pause(each.id(), duration), each.toString(), duration, resume));
+                        .forEach(member -> context.recordStart(
+                                new Pause(member.id(), duration), member.toString(), duration, resume));
             } else {
                 context.recordInstant(
                         this,

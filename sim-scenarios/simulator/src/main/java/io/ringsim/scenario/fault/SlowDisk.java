@@ -82,7 +82,7 @@ public record SlowDisk(NodeId node, Rate read, Rate write, Optional<Duration> du
             }
         } catch (NumberFormatException notANumber) {
             throw new MalformedTextException(
-                    "'" + text + "' is not a number", "use factor: 10 for a tenth of the speed");
+                    "'" + text + "' is not a number", "use factor: 10 for a tenth of the speed", notANumber);
         }
         throw new MalformedTextException(
                 "'" + text + "' is not a valid slowdown factor", "use factor: 10 for a tenth of the speed");

@@ -39,7 +39,7 @@ public record Start(NodeId node) implements NodeFault {
     @Override
     public void inject(InjectionContext context) {
         context.find(this, node).ifPresent(started -> {
-            started.sharingProcess().forEach(each -> context.end(new Start(each.id())::ends));
+            started.sharingProcess().forEach(member -> context.end(new Start(member.id())::ends));
             Crash.start(started);
         });
     }

@@ -50,8 +50,8 @@ public record StuckDisk(NodeId node, Duration duration) implements NodeFault {
 
     @Override
     public void inject(InjectionContext context) {
-        context.find(this, node).ifPresent(found -> {
-            found.disk().stall(duration);
+        context.find(this, node).ifPresent(target -> {
+            target.disk().stall(duration);
             context.recordStart(this, node.toString(), Optional.of(duration), () -> {});
         });
     }

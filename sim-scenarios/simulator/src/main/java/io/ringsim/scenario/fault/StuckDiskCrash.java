@@ -73,8 +73,8 @@ public record StuckDiskCrash(NodeId node, int changes, Duration duration) implem
 
     @Override
     public void inject(InjectionContext context) {
-        context.find(this, node).ifPresent(found -> {
-            var cancel = found.disk().hang(changes, duration);
+        context.find(this, node).ifPresent(target -> {
+            var cancel = target.disk().hang(changes, duration);
             context.recordStart(this, node.toString(), Optional.of(duration), () -> {
                 cancel.run();
                 new Crash(node, Optional.of(RESET_TIME)).inject(context);

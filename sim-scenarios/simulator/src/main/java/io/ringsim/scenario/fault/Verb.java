@@ -182,9 +182,10 @@ public enum Verb {
     /** Returns whether the message has this type. */
     public boolean matches(WireMessage sent) {
         var message = StorageMessage.unstamped(sent);
-        return kind.isEmpty()
-                ? type.isInstance(message instanceof StorageMessage.Traced traced ? traced.message() : message)
-                : kind.equals(message.kind());
+        if (!kind.isEmpty()) {
+            return kind.equals(message.kind());
+        }
+        return type.isInstance(message instanceof StorageMessage.Traced traced ? traced.message() : message);
     }
 
     /** Returns whether the verb belongs to a membership protocol, so that a fault on it can mark a node down. */
@@ -194,9 +195,11 @@ public enum Verb {
 
     /** Returns the only membership protocol that sends this verb, or empty if the verb does not depend on it. */
     Optional<MembershipKind> membership() {
-        return isMembership()
-                ? Optional.of(use == Use.GOSSIP ? MembershipKind.GOSSIP : MembershipKind.CLUSTER)
-                : Optional.empty();
+        return switch (use) {
+            case GOSSIP -> Optional.of(MembershipKind.GOSSIP);
+            case CLUSTER -> Optional.of(MembershipKind.CLUSTER);
+            default -> Optional.empty();
+        };
     }
 
     /** Returns whether a client request can wait for a message of this type, also while a node catches up with the log. */

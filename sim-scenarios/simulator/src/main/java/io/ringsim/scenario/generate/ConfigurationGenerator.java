@@ -115,25 +115,30 @@ public final class ConfigurationGenerator {
                 scenario.profile() == Profile.RINGSIM && random.fork("dense").withProbability(written.dense());
         scenario = isDense ? DenseSeeds.compress(scenario, random.fork("compression")) : scenario;
         for (var key : written.drawn()) {
-            var own = random.fork(key);
+            var keyRandom = random.fork(key);
             scenario = switch (key) {
-                case DATACENTERS -> withSize(scenario, isDense, own);
-                case RACKS -> withRacks(scenario, own);
-                case NUM_TOKENS -> withNumTokens(scenario, own.pick(List.of(1, 2, 4)));
-                case TOKEN_ALLOCATOR -> withAllocator(scenario, own);
-                case REPLICATION -> withReplication(scenario, own);
-                case CONSISTENCY -> withLevels(scenario, own);
-                case REQUESTS -> withWorkloads(scenario, workload -> workload.withMix(subset(workload.mix(), own)));
+                case DATACENTERS -> withSize(scenario, isDense, keyRandom);
+                case RACKS -> withRacks(scenario, keyRandom);
+                case NUM_TOKENS -> withNumTokens(scenario, keyRandom.pick(List.of(1, 2, 4)));
+                case TOKEN_ALLOCATOR -> withAllocator(scenario, keyRandom);
+                case REPLICATION -> withReplication(scenario, keyRandom);
+                case CONSISTENCY -> withLevels(scenario, keyRandom);
+                case REQUESTS ->
+                    withWorkloads(scenario, workload -> workload.withMix(subset(workload.mix(), keyRandom)));
                 case CLOCK_SKEW ->
                     withWorkloads(
-                            scenario, workload -> workload.withClockSkew(Duration.ofSeconds(own.pick(SKEW_SECONDS))));
+                            scenario,
+                            workload -> workload.withClockSkew(Duration.ofSeconds(keyRandom.pick(SKEW_SECONDS))));
                 case SCHEDULING ->
-                    own.nextBoolean()
+                    keyRandom.nextBoolean()
                             ? scenario.withModel(scenario.model().withScheduling(SchedulingPolicy.PRIORITIES))
                             : scenario;
                 case GC_GRACE ->
-                    own.withProbability(SHORT_GC_GRACE) ? withShortGcGrace(scenario, written.drawn(), own) : scenario;
-                default -> own.withProbability(tunedShare) ? withSetting(scenario, key, own::pick) : scenario;
+                    keyRandom.withProbability(SHORT_GC_GRACE)
+                            ? withShortGcGrace(scenario, written.drawn(), keyRandom)
+                            : scenario;
+                default ->
+                    keyRandom.withProbability(tunedShare) ? withSetting(scenario, key, keyRandom::pick) : scenario;
             };
         }
         return scenario;
@@ -141,9 +146,8 @@ public final class ConfigurationGenerator {
 
     private static Scenario withSize(Scenario scenario, boolean isDense, Randomness random) {
         var sized = isDense ? DenseSeeds.shrinkRing(scenario, random) : scenario;
-        return random.withProbability(isDense ? DENSE_SECOND_DATACENTER : SECOND_DATACENTER)
-                ? withSecondDatacenter(sized, random)
-                : sized;
+        double probability = isDense ? DENSE_SECOND_DATACENTER : SECOND_DATACENTER;
+        return random.withProbability(probability) ? withSecondDatacenter(sized, random) : sized;
     }
 
     /**
@@ -162,10 +166,10 @@ public final class ConfigurationGenerator {
                 .withModel(scenario.model().withGcGrace(Duration.ofSeconds(1 + random.nextInt(2))))
                 .withRandomSteps(
                         scenario.operations()
-                                .flatMap(all -> all.only(name -> OperationKind.named(name)
+                                .flatMap(operations -> operations.only(name -> OperationKind.named(name)
                                         .filter(OUTAGES::contains)
                                         .isEmpty())),
-                        scenario.faults().flatMap(all -> all.only(HARMLESS_TO_WRITES::contains)));
+                        scenario.faults().flatMap(faults -> faults.only(HARMLESS_TO_WRITES::contains)));
         for (var setting : PURGING) {
             if (drawn.contains(setting.name())) {
                 purging = withSetting(purging, setting.name(), samples -> samples.get(0));
@@ -248,7 +252,8 @@ public final class ConfigurationGenerator {
             return new KeyspaceSpec.Replication("SimpleStrategy", options);
         }
         ring.datacenters()
-                .forEach(each -> options.put(each.name(), factor(each.nodes().size(), random)));
+                .forEach(datacenter ->
+                        options.put(datacenter.name(), factor(datacenter.nodes().size(), random)));
         return new KeyspaceSpec.Replication("NetworkTopologyStrategy", options);
     }
 
@@ -260,7 +265,7 @@ public final class ConfigurationGenerator {
     private static Scenario withLevels(Scenario scenario, Randomness random) {
         boolean hasLocalReplicas = scenario.keyspaces().stream()
                 .allMatch(keyspace -> scenario.ring().datacenters().stream()
-                        .allMatch(each -> keyspace.replication().options().containsKey(each.name())));
+                        .allMatch(datacenter -> keyspace.replication().options().containsKey(datacenter.name())));
         return withWorkloads(scenario, workload -> {
             var levels = random.pick(
                     hasLocalReplicas && scenario.ring().datacenters().size() > 1 ? LOCAL_LEVELS : LEVELS);

@@ -133,18 +133,9 @@ final class FaultGenerator {
                 .map(RandomSteps.Pace::longest)
                 .orElseGet(() -> FaultChoices.duration(SHORTEST, span, random));
         var steps = new ArrayList<Step>();
-        var at = settings.from();
-        while (true) {
-            at = at.plusMillis((long) (gap * random.nextExponential()));
-            if (settings.until().minus(at).compareTo(SHORTEST) <= 0) {
-                if (settings.pace().isEmpty()) {
-                    steps.addAll(lasting(settings));
-                    steps.addAll(slowClasses(settings));
-                    steps.addAll(atRandomProbes(settings));
-                    steps.addAll(onHandoffs(settings));
-                }
-                return steps;
-            }
+        for (var at = nextStart(settings.from(), gap);
+                settings.until().minus(at).compareTo(SHORTEST) > 0;
+                at = nextStart(at, gap)) {
             var during =
                     random.withProbability(DURING_OPERATIONS) ? duringOperation(settings) : Optional.<During>empty();
             var begin = during.map(During::moment).orElse(at);
@@ -165,6 +156,18 @@ final class FaultGenerator {
             }
             fault.ifPresent(action -> steps.add(new Step(new Step.At(begin), action)));
         }
+        if (settings.pace().isEmpty()) {
+            steps.addAll(lasting(settings));
+            steps.addAll(slowClasses(settings));
+            steps.addAll(atRandomProbes(settings));
+            steps.addAll(onHandoffs(settings));
+        }
+        return steps;
+    }
+
+    /** Picks the start of the next fault. The gaps are exponentially distributed. */
+    private Duration nextStart(Duration previous, double meanGapMillis) {
+        return previous.plusMillis((long) (meanGapMillis * random.nextExponential()));
     }
 
     /** Generates the faults that last for a large part of the run, and leave most requests unaffected. */

@@ -215,21 +215,21 @@ public record ScenarioRing(
         boolean hostsAllocate = hosting.isFounding() || hosting.nodesPerHost() > 1;
         if (hostsAllocate) {
             // A host cannot allocate for a keyspace, so it is configured with the predicted tokens.
-            var known = new TreeMap<>(joiners);
+            var joinerTokens = new TreeMap<>(joiners);
             if (allocatesAtJoin(scenario)
                     && scenario.model().plugins().allocateForKeyspace().isEmpty()) {
-                scenario.bootstraps().forEach(joining -> known.put(joining.node(), joining.tokens()));
+                scenario.bootstraps().forEach(joining -> joinerTokens.put(joining.node(), joining.tokens()));
             }
-            return known;
+            return joinerTokens;
         }
         if (!scenario.model().plugins().choosesTokenByLoad(scenario.profile())) {
-            var known = new TreeMap<>(joiners);
+            var joinerTokens = new TreeMap<>(joiners);
             if (allocatesAtJoin(scenario)) {
                 scenario.bootstraps().stream()
                         .filter(joining -> joining.tokens().isEmpty())
-                        .forEach(joining -> known.remove(joining.node()));
+                        .forEach(joining -> joinerTokens.remove(joining.node()));
             }
-            return known;
+            return joinerTokens;
         }
         var configuredTokens = new TreeMap<NodeId, List<Token>>();
         for (var joining : scenario.bootstraps()) {
@@ -344,9 +344,9 @@ public record ScenarioRing(
         scenario.ring().datacenters().forEach(datacenter -> datacenters.add(datacenter.name()));
         scenario.locations().values().forEach(location -> datacenters.add(location.datacenter()));
         ring.override((node, location) -> hardware(settings, model.of(node, location)), node -> {
-            var own = model.of(node.id(), node.location());
+            var nodeModel = model.of(node.id(), node.location());
             for (var to : datacenters) {
-                var links = own.links(node.location().datacenter(), to);
+                var links = nodeModel.links(node.location().datacenter(), to);
                 ring.network()
                         .setQuality(
                                 node.id(), to, LinkQuality.of(links.latency()).withLoss(links.loss()));

@@ -84,14 +84,7 @@ public final class StatementGenerator {
         for (var at = after(settings.from(), changeGapMax);
                 at.compareTo(settings.until()) < 0;
                 at = after(at, changeGapMax)) {
-            var table = random.pick(tables);
-            for (int concurrent = random.withProbability(0.25) ? 2 : 1; concurrent > 0; concurrent--) {
-                var kind = random.pick(table.equals(tables.get(0)) ? ALTERATIONS : CHANGES);
-                add(at, kind, table);
-                if (kind == CqlStep.Kind.DROP) {
-                    add(after(at, requestGapMax), CqlStep.Kind.CREATE, table);
-                }
-            }
+            addSchemaChanges(at, random.pick(tables), requestGapMax);
         }
         for (var at = settings.from(); at.compareTo(settings.until()) < 0; at = after(at, requestGapMax)) {
             add(at, random.pick(REQUESTS), random.pick(tables));
@@ -106,6 +99,17 @@ public final class StatementGenerator {
                     });
         }
         return steps;
+    }
+
+    /** Adds one schema change, or two concurrent ones. A dropped table is created again. */
+    private void addSchemaChanges(Duration at, TableId table, Duration requestGapMax) {
+        for (int concurrent = random.withProbability(0.25) ? 2 : 1; concurrent > 0; concurrent--) {
+            var kind = random.pick(table.equals(tables.get(0)) ? ALTERATIONS : CHANGES);
+            add(at, kind, table);
+            if (kind == CqlStep.Kind.DROP) {
+                add(after(at, requestGapMax), CqlStep.Kind.CREATE, table);
+            }
+        }
     }
 
     private Duration after(Duration time, Duration gapMax) {

@@ -77,7 +77,7 @@ public interface Form<T> {
         return Builder.of(List.of(a, b)).build((keys, symbols) -> {
             var first = a.form().read(keys, symbols);
             var second = b.form().read(keys, symbols);
-            return first.flatMap(one -> second.map(two -> factory.apply(one, two)));
+            return first.flatMap(firstValue -> second.map(secondValue -> factory.apply(firstValue, secondValue)));
         });
     }
 

@@ -69,20 +69,20 @@ public record KeyType<T>(String schema, Reader<T> reader, Function<T, String> fo
     /**
      * Returns the type of a choice between constants, whose names may have any case.
      *
-     * @param what the noun for a constant in an error message
+     * @param noun the noun for a constant in an error message
      */
-    public static <T> KeyType<T> oneOf(String what, List<T> constants, Function<T, String> naming) {
+    public static <T> KeyType<T> oneOf(String noun, List<T> constants, Function<T, String> naming) {
         return of(
-                MappingSchema.enumOf(constants.stream().map(naming).toList()), choice(what, constants, naming), naming);
+                MappingSchema.enumOf(constants.stream().map(naming).toList()), choice(noun, constants, naming), naming);
     }
 
     /** Returns the parser of {@link #oneOf}. */
-    public static <T> Function<String, T> choice(String what, List<T> constants, Function<T, String> naming) {
+    public static <T> Function<String, T> choice(String noun, List<T> constants, Function<T, String> naming) {
         var names = constants.stream().map(naming).toList();
         return text -> Suggestion.sameWord(text, names)
                 .map(name -> constants.get(names.indexOf(name)))
                 .orElseThrow(() -> new MalformedTextException(
-                        "'" + text + "' is not a valid " + what, Suggestion.remedy(text, names)));
+                        "'" + text + "' is not a valid " + noun, Suggestion.remedy(text, names)));
     }
 
     /** Returns the type of a nested mapping, in which any key that the form does not read is an error. */

@@ -34,7 +34,9 @@ final class SweepSerializer extends SerializerWithStringManifest {
         try {
             return codec.read(Any.class, bytes).message();
         } catch (UnreadableException unreadable) {
-            throw new NotSerializableException(unreadable.getMessage());
+            var failure = new NotSerializableException(unreadable.getMessage());
+            failure.initCause(unreadable);
+            throw failure;
         }
     }
 }

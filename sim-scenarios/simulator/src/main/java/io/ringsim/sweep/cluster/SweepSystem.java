@@ -59,12 +59,12 @@ final class SweepSystem {
             Behavior<T> guardian, InetSocketAddress self, InetSocketAddress sweep, SharedSecret secret)
             throws IOException {
         LoggerFactory.getILoggerFactory(); // SLF4J warns when a thread logs while another one initializes it
-        var own = new TreeMap<String, Object>();
-        own.put("akka.remote.artery.canonical.hostname", name(self));
-        own.put("akka.remote.artery.canonical.port", self.getPort());
-        own.put("akka.remote.artery.transport", "tls-tcp");
-        own.put("akka.cluster.seed-nodes", List.of(address(sweep).toString()));
-        var config = ConfigFactory.parseMap(own)
+        var overrides = new TreeMap<String, Object>();
+        overrides.put("akka.remote.artery.canonical.hostname", name(self));
+        overrides.put("akka.remote.artery.canonical.port", self.getPort());
+        overrides.put("akka.remote.artery.transport", "tls-tcp");
+        overrides.put("akka.cluster.seed-nodes", List.of(address(sweep).toString()));
+        var config = ConfigFactory.parseMap(overrides)
                 .withFallback(ConfigFactory.parseResources(SweepSystem.class, "sweep.conf"))
                 .withFallback(HostNetwork.recommended())
                 .withFallback(ConfigFactory.load());
