@@ -971,6 +971,30 @@
             </configuration>
           </plugin>
           <plugin>
+            <artifactId>maven-pmd-plugin</artifactId>
+            <version>3.28.0</version>
+            <configuration>
+              <rulesets>
+                <ruleset>${ringsim.root}/.mvn/pmd.xml</ruleset>
+              </rulesets>
+              <excludeRoots>
+                <excludeRoot>${project.build.directory}/generated-sources</excludeRoot>
+              </excludeRoots>
+              <printFailingErrors>true</printFailingErrors>
+              <skipPmdError>false</skipPmdError>
+              <linkXRef>false</linkXRef>
+            </configuration>
+            <executions>
+              <execution>
+                <id>readability</id>
+                <phase>process-classes</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <groupId>de.thetaphi</groupId>
             <artifactId>forbiddenapis</artifactId>
             <version>3.10</version>

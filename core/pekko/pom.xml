@@ -22,6 +22,7 @@
     <ringsim.translated>${project.build.directory}/generated-sources/pekko</ringsim.translated>
     <!-- The Akka modules have passed these checks. -->
     <jacoco.skip>true</jacoco.skip>
+    <pmd.skip>true</pmd.skip>
     <spotless.check.skip>true</spotless.check.skip>
     <maven.test.skip>${ringsim.skips-pekko-tests}</maven.test.skip>
   </properties>

@@ -21,7 +21,7 @@ public final class HostQueries {
     }
 
     private static CompletableFuture<Optional<Node.State>> sourceState(RingHost host, RingHost.State state) {
-        var source = LiveRing.source(state).map(state.actors()::get);
+        var source = LiveRing.source(state).map(node -> state.actors().get(node));
         if (source.isEmpty()) {
             return CompletableFuture.completedFuture(Optional.empty());
         }

@@ -113,9 +113,8 @@ final class OperationTracker {
     /** Returns whether the events of a request are the progress of the command. The host completes a request to join. */
     private boolean isOwn(Request request) {
         if (command instanceof RingHost.Operate operate) {
-            return request instanceof JoinRequest && operate.request() instanceof JoinRequest
-                    ? request.node().equals(operate.request().node())
-                    : request.equals(operate.request());
+            boolean areJoins = request instanceof JoinRequest && operate.request() instanceof JoinRequest;
+            return areJoins ? request.node().equals(operate.request().node()) : request.equals(operate.request());
         } else if (command instanceof RingHost.ResumeJoin resume) {
             return request.node().equals(resume.node());
         }
