@@ -46,7 +46,7 @@ public record SuiteResult(
     /**
      * Reads the result that an earlier command wrote to its output directory.
      *
-     * @throws BadInputException if the directory has no result, or one of an earlier version
+     * @throws BadInputException if the directory has no readable result
      */
     public static SuiteResult read(Path directory) {
         Path file = directory.resolve(FILE);
@@ -56,14 +56,7 @@ public record SuiteResult(
                     "no " + FILE + " to compare with",
                     "specify the --out directory of an earlier ringsim run");
         }
-        record Scenario(Optional<List<Long>> storedSeeds) {}
-        record Outline(List<Scenario> scenarios) {}
-        var source = Source.read(file);
-        if (Json.read(source, Outline.class).scenarios.stream().anyMatch(scenario -> scenario.storedSeeds.isEmpty())) {
-            String problem = "an earlier version of RingSim wrote this file, without the values of each seed";
-            throw BadInputException.in(file.toString(), problem, "run the baseline again");
-        }
-        return Json.read(source, SuiteResult.class);
+        return Json.read(Source.read(file), SuiteResult.class);
     }
 
     /** Returns this result with its differences from a baseline. */

@@ -171,18 +171,6 @@ class ExperimentTest {
     }
 
     @Test
-    void theResultsOfAnEarlierVersionAreNoBaseline() throws IOException {
-        run();
-        Path results = folder.resolve("results.json");
-        Files.writeString(results, Files.readString(results).replaceAll("\"(storedSeeds|samples)\"", "\"no-$1\""));
-
-        var ran = run("--baseline=" + folder);
-
-        assertThat(ran.exitCode()).isEqualTo(2);
-        assertThat(ran.err()).containsOnlyOnce("results.json").contains("earlier version", "run the baseline again");
-    }
-
-    @Test
     void onlyTheVariedKeyThatChangesNothingGetsAWarning() {
         assertThat(run(DELAYS, "--vary=membership=gossip,cluster", "--seeds=1..2")
                         .out())
