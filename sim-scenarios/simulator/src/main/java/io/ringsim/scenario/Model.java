@@ -144,10 +144,10 @@ public record Model(
                 settings.gossip().interval(),
                 settings.gossip().failureDetection().threshold(),
                 new Network(
-                        network.sameRack().latency(),
+                        network.sameDatacenter().latency(),
                         network.betweenDatacenters().latency(),
                         new Rate(network.egress()),
-                        network.sameRack().loss()),
+                        network.sameDatacenter().loss()),
                 new Disk(new Rate(disk.readBytesPerSecond()), new Rate(disk.writeBytesPerSecond()), disk.capacity()),
                 settings.costs(),
                 TableOptions.defaults().gcGrace(),

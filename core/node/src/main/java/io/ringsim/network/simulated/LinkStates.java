@@ -42,7 +42,6 @@ final class LinkStates {
     /** The probability that a message on these links is corrupted. */
     record Corruption(LinkSet links, double rate) {}
 
-    private final Link sameRack;
     private final Link sameDatacenter;
     private final Link betweenDatacenters;
     private final Map<LinkQuality, Link> overridden = new LinkedHashMap<>();
@@ -59,7 +58,6 @@ final class LinkStates {
     final List<Corruption> corruptions = new ArrayList<>();
 
     LinkStates(NetworkSettings settings) {
-        sameRack = Link.of(settings.sameRack());
         sameDatacenter = Link.of(settings.sameDatacenter());
         betweenDatacenters = Link.of(settings.betweenDatacenters());
     }
@@ -98,9 +96,6 @@ final class LinkStates {
     }
 
     private Link defaultLink(Location from, Location to) {
-        if (from.equals(to)) {
-            return sameRack;
-        }
         return from.datacenter().equals(to.datacenter()) ? sameDatacenter : betweenDatacenters;
     }
 

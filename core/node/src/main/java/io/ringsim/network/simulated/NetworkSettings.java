@@ -10,20 +10,14 @@ import java.util.TreeMap;
 /**
  * The settings of a simulated network. The defaults describe a typical cluster. Immutable.
  *
- * @param sameRack the quality of links within a rack
- * @param sameDatacenter the quality of links between racks of one datacenter
+ * @param sameDatacenter the quality of links within a datacenter
  * @param betweenDatacenters the quality of links between datacenters
  * @param egress the outbound bandwidth of each node, in bytes per second; positive
  * @param ingress the inbound bandwidth of each node, in bytes per second; positive
  * @param tcp the TCP timeouts of reliable channels
  */
 public record NetworkSettings(
-        LinkQuality sameRack,
-        LinkQuality sameDatacenter,
-        LinkQuality betweenDatacenters,
-        long egress,
-        long ingress,
-        Tcp tcp) {
+        LinkQuality sameDatacenter, LinkQuality betweenDatacenters, long egress, long ingress, Tcp tcp) {
     /** The bandwidth value that means no limit. */
     public static final long UNLIMITED = Long.MAX_VALUE;
 
@@ -46,22 +40,17 @@ public record NetworkSettings(
     public static NetworkSettings defaults() {
         var near = LinkQuality.of(new Latency.LogNormal(Duration.ofNanos(300_000), Duration.ofMillis(4)));
         var far = LinkQuality.of(new Latency.LogNormal(Duration.ofMillis(30), Duration.ofMillis(60)));
-        return new NetworkSettings(near, near, far, 1_250_000_000, 1_250_000_000, Tcp.defaults());
+        return new NetworkSettings(near, far, 1_250_000_000, 1_250_000_000, Tcp.defaults());
     }
 
-    /** {@return a copy with the given quality for all links within a datacenter, including those within a rack} */
+    /** {@return a copy with the given quality for links within a datacenter} */
     public NetworkSettings withinDatacenters(LinkQuality quality) {
-        return new NetworkSettings(quality, quality, betweenDatacenters, egress, ingress, tcp);
-    }
-
-    /** {@return a copy with the given quality for links within a rack} */
-    public NetworkSettings withinRacks(LinkQuality quality) {
-        return new NetworkSettings(quality, sameDatacenter, betweenDatacenters, egress, ingress, tcp);
+        return new NetworkSettings(quality, betweenDatacenters, egress, ingress, tcp);
     }
 
     /** {@return a copy with the given quality for links between datacenters} */
     public NetworkSettings betweenDatacenters(LinkQuality quality) {
-        return new NetworkSettings(sameRack, sameDatacenter, quality, egress, ingress, tcp);
+        return new NetworkSettings(sameDatacenter, quality, egress, ingress, tcp);
     }
 
     /**
@@ -70,12 +59,12 @@ public record NetworkSettings(
      * @param bytesPerSecond a positive bandwidth, or {@link #UNLIMITED}
      */
     public NetworkSettings withBandwidth(long bytesPerSecond) {
-        return new NetworkSettings(sameRack, sameDatacenter, betweenDatacenters, bytesPerSecond, bytesPerSecond, tcp);
+        return new NetworkSettings(sameDatacenter, betweenDatacenters, bytesPerSecond, bytesPerSecond, tcp);
     }
 
     /** {@return a copy with the given TCP settings} */
     public NetworkSettings with(Tcp other) {
-        return new NetworkSettings(sameRack, sameDatacenter, betweenDatacenters, egress, ingress, other);
+        return new NetworkSettings(sameDatacenter, betweenDatacenters, egress, ingress, other);
     }
 
     /**

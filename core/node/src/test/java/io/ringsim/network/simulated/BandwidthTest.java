@@ -70,8 +70,8 @@ class BandwidthTest {
 
     @Test
     void theSlowerInterfaceIsTheLimit() {
-        var settings = new NetworkSettings(
-                SLOW.sameRack(), SLOW.sameDatacenter(), SLOW.betweenDatacenters(), RATE, RATE / 10, SLOW.tcp());
+        var settings =
+                new NetworkSettings(SLOW.sameDatacenter(), SLOW.betweenDatacenters(), RATE, RATE / 10, SLOW.tcp());
         var slowIngress = new NetworkWorld(1, settings).attach(N1, N2);
 
         for (int i = 0; i < 3; i++) {

@@ -171,7 +171,6 @@ class FaultsTest {
         var settings = NetworkSettings.defaults()
                 .withBandwidth(NetworkSettings.UNLIMITED)
                 .withinDatacenters(LinkQuality.of(new Latency.Constant(Duration.ofMillis(2))))
-                .withinRacks(LinkQuality.of(new Latency.Constant(Duration.ofMillis(1))))
                 .betweenDatacenters(LinkQuality.of(new Latency.Constant(Duration.ofMillis(30))));
         var world = new NetworkWorld(1, settings).attach(N1, N2, N3, new NodeId("n4"));
         world.network.place(N1, new Location("dc1", "r1"));
@@ -186,8 +185,8 @@ class FaultsTest {
 
         assertThat(world.calls)
                 .extracting(InboxCall::text, reported -> reported.at().toMillis())
-                .containsExactly(
-                        org.assertj.core.api.Assertions.tuple("to n2", 1L),
+                .containsExactlyInAnyOrder(
+                        org.assertj.core.api.Assertions.tuple("to n2", 2L),
                         org.assertj.core.api.Assertions.tuple("to n3", 2L),
                         org.assertj.core.api.Assertions.tuple("to n4", 30L));
     }

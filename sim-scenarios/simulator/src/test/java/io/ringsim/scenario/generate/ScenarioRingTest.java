@@ -55,7 +55,7 @@ class ScenarioRingTest {
         assertThat(settings.engine().compaction().throughput()).isEqualTo(3 << 20);
         assertThat(settings.storage().cleanupBytesPerSecond()).isEqualTo(3 << 20);
         assertThat(settings.network().egress()).isEqualTo(125_000_000);
-        assertThat(settings.network().sameRack().loss()).isEqualTo(0.01);
+        assertThat(settings.network().sameDatacenter().loss()).isEqualTo(0.01);
         assertThat(settings.storage().readBytesPerSecond()).isEqualTo(10 << 20);
         assertThat(settings.storage().capacity()).isEqualTo(1L << 40);
     }
