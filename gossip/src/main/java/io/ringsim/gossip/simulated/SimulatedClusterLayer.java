@@ -159,10 +159,6 @@ public final class SimulatedClusterLayer implements SimulatedMembershipLayer {
         return nodes.get(number);
     }
 
-    int nodes() {
-        return nodes.size();
-    }
-
     int generation(MemberState row, int number) {
         var state = row.table.state(number);
         return state == null ? 0 : state.generation();

@@ -22,11 +22,6 @@ public final class PendingRequest<T> {
         this.began = began;
     }
 
-    /** {@return the node that received the request} */
-    public NodeId coordinator() {
-        return coordinator;
-    }
-
     /** {@return the virtual time at which the request was sent} */
     public Duration began() {
         return began;

@@ -164,22 +164,7 @@ public final class RunningRing implements RingInspector, AutoCloseable {
      * @throws IllegalStateException if the members do not come up
      */
     public static RunningRing start(RingDesign design, RingSettings settings, SimulationSettings simulationSettings) {
-        return start(design, settings, simulationSettings, UnaryOperator.identity());
-    }
-
-    /**
-     * Starts a ring whose nodes use modified subsystems.
-     *
-     * @param design the initial members, keyspaces and data
-     * @param subsystems maps the default subsystems to the ones to use
-     * @return the running ring, which the caller must close
-     */
-    public static RunningRing start(
-            RingDesign design,
-            RingSettings settings,
-            SimulationSettings simulationSettings,
-            UnaryOperator<Subsystems> subsystems) {
-        return start(design, settings, simulationSettings, HostLayout.DEFAULTS, subsystems, ring -> {});
+        return start(design, settings, simulationSettings, HostLayout.DEFAULTS, UnaryOperator.identity(), ring -> {});
     }
 
     /**

@@ -132,11 +132,6 @@ public record RingSettings(
         return with(tuning.with(other));
     }
 
-    /** {@return a copy with the given coordinator settings} */
-    public RingSettings with(CoordinatorSettings other) {
-        return with(tuning.with(other));
-    }
-
     /** {@return a copy with the given settings of the Akka Cluster model} */
     public RingSettings with(ClusterSettings other) {
         return new RingSettings(policy, tuning, membership, other, gossip, storage, network, costs);
@@ -164,12 +159,7 @@ public record RingSettings(
 
     /** {@return a copy whose storage engine uses the given commit log sync mode} */
     public RingSettings with(SyncMode other) {
-        return with(engine().withSync(other));
-    }
-
-    /** {@return a copy with the given storage engine settings} */
-    public RingSettings with(EngineSettings other) {
-        return with(tuning.with(other));
+        return with(tuning.with(engine().withSync(other)));
     }
 
     /** {@return a copy with the given network settings} */

@@ -56,8 +56,8 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
             ActorRef<RequestListener.Outcome> replyTo,
             RequestObserver.Pending pending) {}
 
-    /** A request, which may have several pages, with the time at which its last attempt began. */
-    private record Active(int client, RequestType type, Duration arrival, Duration began, int retries) {}
+    /** A request, which may have several pages. */
+    private record Active(int client, RequestType type, Duration arrival, int retries) {}
 
     private final TimerScheduler<Command> timers;
     private final Clients.Setup setup;
@@ -124,7 +124,7 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
     private Behavior<Command> startDue(int client) {
         var schedule = schedules.get(client - 1);
         while (schedule.isDue(now())) {
-            var active = new Active(client, work.nextType(), schedule.take(), now(), 0);
+            var active = new Active(client, work.nextType(), schedule.take(), 0);
             var deadline = active.arrival().plus(setup.workload().timeout());
             var router = session.router();
             var key = work.nextKey();
@@ -205,7 +205,7 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
         var active = request.active();
         var retry = session.retry(request.route(), outcome, active.type());
         if (retry.isPresent()) {
-            var retried = new Active(active.client(), active.type(), active.arrival(), now(), active.retries() + 1);
+            var retried = new Active(active.client(), active.type(), active.arrival(), active.retries() + 1);
             return attempt(retried, request.key(), retry.get());
         }
         complete(active, Optional.of(request.route().coordinator()), now(), MeasuredRequest.errorOf(outcome));

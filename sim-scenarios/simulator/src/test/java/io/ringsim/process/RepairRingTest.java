@@ -111,7 +111,8 @@ class RepairRingTest {
         int rows = Integer.getInteger("ringsim.rows", 10_000);
         var requests =
                 CoordinatorSettings.defaults().withHints(HintSettings.defaults().withWindow(Duration.ZERO));
-        var settings = RingSettings.defaults().with(OPERATIONS).with(requests);
+        var defaults = RingSettings.defaults();
+        var settings = defaults.with(defaults.tuning().with(OPERATIONS).with(requests));
         try (var ring =
                 Rings.of(3).tokens(1).rows(rows, 200).seed(1).settings(settings).start()) {
             var away = ring.node("n3");

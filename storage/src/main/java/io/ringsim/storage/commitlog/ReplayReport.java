@@ -6,7 +6,6 @@ import java.util.List;
  * The result of a commit log replay.
  *
  * @param segments the number of segments read
- * @param bytes the total size of the mutations read, whether replayed or skipped
  * @param replayed the number of mutations passed to the handler
  * @param alreadyFlushed the number of partition updates skipped because they are already in SSTables
  * @param unknownTableUpdates the number of partition updates skipped because their table does not exist or is quarantined
@@ -15,7 +14,6 @@ import java.util.List;
  */
 public record ReplayReport(
         int segments,
-        long bytes,
         long replayed,
         long alreadyFlushed,
         long unknownTableUpdates,

@@ -15,7 +15,6 @@ final class ReplayedWrites {
     private final Partitioner partitioner;
     private final ReplayFilter filter;
     private final MutationHandler handler;
-    private long bytes;
     private long replayed;
     private long alreadyFlushed;
     private long unknownTableUpdates;
@@ -28,12 +27,10 @@ final class ReplayedWrites {
 
     /** Decodes and replays an entry whose checksum has been verified. */
     void accept(ByteBuffer entry, CommitLogPosition position) throws IOException, MalformedException {
-        int size = entry.remaining();
         var mutation = MutationCodec.read(entry, partitioner);
         if (entry.hasRemaining()) {
             throw new MalformedException("the mutation is followed by " + entry.remaining() + " unexpected bytes");
         }
-        bytes += size;
         var wanted = new ArrayList<Mutation.Update>(mutation.updates().size());
         for (var update : mutation.updates()) {
             var flushed = filter.flushed(update.table());
@@ -57,6 +54,6 @@ final class ReplayedWrites {
         Probe.LOG_REPLAYED.reachIf(replayed > 0);
         Probe.REPLAY_SKIPS_FLUSHED.reachIf(alreadyFlushed > 0);
         Probe.REPLAY_SKIPS_DROPPED.reachIf(unknownTableUpdates > 0);
-        return new ReplayReport(segments, bytes, replayed, alreadyFlushed, unknownTableUpdates, torn, corrupt);
+        return new ReplayReport(segments, replayed, alreadyFlushed, unknownTableUpdates, torn, corrupt);
     }
 }

@@ -25,10 +25,8 @@ import java.util.function.UnaryOperator;
  * @param formatter returns a value as YAML that the reader parses to the same value
  */
 public record KeyType<T>(String schema, Reader<T> reader, Function<T, String> formatter) {
-    public static final KeyType<String> TEXT = of("word", text -> text, YamlText::quoted);
     public static final KeyType<Duration> TIME = of("time", Units::time, Units::formatDuration);
     public static final KeyType<Boolean> FLAG = of("flag", Units::flag, String::valueOf);
-    public static final KeyType<Long> SIZE = of("size", Units::size, Units::formatSize);
     public static final KeyType<Long> COUNT = of("count", Units::count, String::valueOf);
     public static final KeyType<Double> SHARE = of("share", Units::fraction, Units::formatFraction);
     public static final KeyType<Rate> RATE =

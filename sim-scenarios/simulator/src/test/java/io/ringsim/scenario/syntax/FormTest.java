@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringsim.input.Problem;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
+import io.ringsim.input.Units;
 import io.ringsim.scenario.ScenarioSymbols;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.Yaml;
@@ -19,7 +20,8 @@ class FormTest {
             Burst::new,
             FormKey.required("at", KeyType.TIME, "use at: 1s").from(Burst::at),
             FormKey.withDefault("files", KeyType.count(1, 9), 2).from(Burst::files),
-            FormKey.optional("size", KeyType.SIZE).from(Burst::size),
+            FormKey.optional("size", KeyType.of("size", Units::size, Units::formatSize))
+                    .from(Burst::size),
             FormKey.optional("share", KeyType.SHARE, 1.0).from(Burst::share));
 
     private final Problems problems = new Problems();
