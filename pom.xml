@@ -768,20 +768,16 @@
             <exclude>io/ringsim/ring/TopologyRules.java</exclude>
             <exclude>io/ringsim/runtime/*Hooks.java</exclude>
             <exclude>io/ringsim/runtime/BlockingCode.java</exclude>
-            <exclude>io/ringsim/runtime/BuildTool.java</exclude>
             <exclude>io/ringsim/runtime/BusyTime.java</exclude>
             <exclude>io/ringsim/runtime/DurationText.java</exclude>
             <exclude>io/ringsim/runtime/EventQueue.java</exclude>
             <exclude>io/ringsim/runtime/FaultChoices.java</exclude>
             <exclude>io/ringsim/runtime/RealTime.java</exclude>
-            <exclude>io/ringsim/runtime/SeedRange.java</exclude>
             <exclude>io/ringsim/runtime/SeedRun.java</exclude>
-            <exclude>io/ringsim/runtime/ShellWord.java</exclude>
             <exclude>io/ringsim/runtime/Stages.java</exclude>
             <exclude>io/ringsim/runtime/Sublists.java</exclude>
             <exclude>io/ringsim/runtime/Sweep.java</exclude>
             <exclude>io/ringsim/runtime/SweepCoverage.java</exclude>
-            <exclude>io/ringsim/runtime/SweepProperties.java</exclude>
             <exclude>io/ringsim/runtime/TestIdentity.java</exclude>
             <exclude>io/ringsim/runtime/VirtualClock.java</exclude>
             <exclude>io/ringsim/runtime/VirtualDevice.java</exclude>

@@ -1,5 +1,6 @@
 package io.ringsim.runtime;
 
+import io.ringsim.runtime.commandline.BuildTool;
 import java.lang.StackWalker.StackFrame;
 import java.lang.reflect.Modifier;
 import java.util.List;

@@ -1,6 +1,8 @@
 package io.ringsim.runtime;
 
 import io.ringsim.runtime.SeedRun.Verdict;
+import io.ringsim.runtime.commandline.BuildTool;
+import io.ringsim.runtime.commandline.SweepProperties;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

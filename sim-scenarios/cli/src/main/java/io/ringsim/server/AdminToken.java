@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.ringsim.input.Source;
 import io.ringsim.runtime.RealWorld;
-import io.ringsim.runtime.ShellWord;
+import io.ringsim.runtime.commandline.ShellWord;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

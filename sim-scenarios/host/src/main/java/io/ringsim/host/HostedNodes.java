@@ -9,7 +9,7 @@ import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.Request;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
-import io.ringsim.runtime.ShellWord;
+import io.ringsim.runtime.commandline.ShellWord;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.NodeRecord.Stage;
 import java.util.ArrayList;

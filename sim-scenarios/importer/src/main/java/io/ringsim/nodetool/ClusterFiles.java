@@ -9,7 +9,7 @@ import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.TokenRing;
-import io.ringsim.runtime.ShellWord;
+import io.ringsim.runtime.commandline.ShellWord;
 import io.ringsim.storage.sized.InitialFiles;
 import java.util.ArrayList;
 import java.util.Collections;

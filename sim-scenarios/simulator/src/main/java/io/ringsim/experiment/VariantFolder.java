@@ -4,7 +4,7 @@ import io.ringsim.file.Variant;
 import io.ringsim.history.RunResult;
 import io.ringsim.report.RunFolder;
 import io.ringsim.report.StoredRun;
-import io.ringsim.runtime.SeedRange;
+import io.ringsim.runtime.commandline.SeedRange;
 import io.ringsim.scenario.Scenario;
 import java.nio.file.Path;
 

@@ -12,7 +12,7 @@ import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.ring.movement.Transfer;
-import io.ringsim.runtime.ShellWord;
+import io.ringsim.runtime.commandline.ShellWord;
 import io.ringsim.trace.RunKeys;
 import io.ringsim.verdict.DataLocation;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.ringsim.file;
 
-import io.ringsim.runtime.SeedRange;
+import io.ringsim.runtime.commandline.SeedRange;
 import io.ringsim.scenario.Scenario;
 import java.util.List;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import io.ringsim.input.MalformedTextException;
 import io.ringsim.input.Problem;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
-import io.ringsim.runtime.SeedRange;
+import io.ringsim.runtime.commandline.SeedRange;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.Overrides;
 import io.ringsim.yaml.Yaml;

@@ -16,7 +16,7 @@ import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
-import io.ringsim.runtime.ShellWord;
+import io.ringsim.runtime.commandline.ShellWord;
 import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.Limits;
 import io.ringsim.scenario.Model;

@@ -1,6 +1,6 @@
 package io.ringsim.plan;
 
-import static io.ringsim.runtime.ShellWord.quoted;
+import static io.ringsim.runtime.commandline.ShellWord.quoted;
 
 import io.ringsim.balance.Topology;
 import io.ringsim.cql.type.CqlName;
@@ -28,7 +28,7 @@ import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
-import io.ringsim.runtime.ShellWord;
+import io.ringsim.runtime.commandline.ShellWord;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;

@@ -6,7 +6,7 @@ import io.ringsim.history.RunEvent;
 import io.ringsim.history.RunResult;
 import io.ringsim.metric.TimeSeries;
 import io.ringsim.report.player.Recording;
-import io.ringsim.runtime.ShellWord;
+import io.ringsim.runtime.commandline.ShellWord;
 import io.ringsim.storage.disk.PlatformFiles;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.ringsim.testkit;
 
 import io.ringsim.file.RingTemplate;
 import io.ringsim.input.BadInputException;
-import io.ringsim.runtime.SeedRange;
+import io.ringsim.runtime.commandline.SeedRange;
 import io.ringsim.scenario.Scenario;
 import java.nio.file.Path;
 import java.util.Optional;

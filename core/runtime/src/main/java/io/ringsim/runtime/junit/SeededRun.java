@@ -1,12 +1,12 @@
 package io.ringsim.runtime.junit;
 
-import io.ringsim.runtime.BuildTool;
 import io.ringsim.runtime.Recorder;
 import io.ringsim.runtime.SeedRun;
 import io.ringsim.runtime.SeedRun.Verdict;
 import io.ringsim.runtime.Simulation;
 import io.ringsim.runtime.SimulationSettings;
 import io.ringsim.runtime.Sweep;
+import io.ringsim.runtime.commandline.BuildTool;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.concurrent.TimeoutException;

@@ -1,8 +1,8 @@
 package io.ringsim.runtime.junit;
 
-import io.ringsim.runtime.BuildTool;
-import io.ringsim.runtime.SeedRange;
-import io.ringsim.runtime.SweepProperties;
+import io.ringsim.runtime.commandline.BuildTool;
+import io.ringsim.runtime.commandline.SeedRange;
+import io.ringsim.runtime.commandline.SweepProperties;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;

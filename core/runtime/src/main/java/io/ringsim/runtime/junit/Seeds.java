@@ -1,6 +1,6 @@
 package io.ringsim.runtime.junit;
 
-import io.ringsim.runtime.SeedRange;
+import io.ringsim.runtime.commandline.SeedRange;
 import java.util.Optional;
 import java.util.function.Function;
 import org.apiguardian.api.API;

@@ -3,7 +3,7 @@ package io.ringsim.runtime.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ringsim.runtime.SeedRange;
+import io.ringsim.runtime.commandline.SeedRange;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -15,7 +15,7 @@ import io.ringsim.input.BadInputException;
 import io.ringsim.input.Source;
 import io.ringsim.operation.Operation;
 import io.ringsim.report.Json;
-import io.ringsim.runtime.ShellWord;
+import io.ringsim.runtime.commandline.ShellWord;
 import io.ringsim.server.LoopbackAdmin;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -34,7 +34,7 @@ import io.ringsim.plan.LoadedRing;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
-import io.ringsim.runtime.ShellWord;
+import io.ringsim.runtime.commandline.ShellWord;
 import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.Model;
 import io.ringsim.scenario.OperatorAction;

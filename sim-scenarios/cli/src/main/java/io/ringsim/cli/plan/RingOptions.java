@@ -22,7 +22,7 @@ import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.RingView;
-import io.ringsim.runtime.ShellWord;
+import io.ringsim.runtime.commandline.ShellWord;
 import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.generate.ConfigurationGenerator;

@@ -19,7 +19,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.TokenRing;
-import io.ringsim.runtime.ShellWord;
+import io.ringsim.runtime.commandline.ShellWord;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import java.util.ArrayList;

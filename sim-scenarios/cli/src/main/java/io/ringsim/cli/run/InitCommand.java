@@ -6,7 +6,7 @@ import io.ringsim.cli.terminal.Outputs;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.file.ScenarioSchema;
 import io.ringsim.input.BadInputException;
-import io.ringsim.runtime.ShellWord;
+import io.ringsim.runtime.commandline.ShellWord;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

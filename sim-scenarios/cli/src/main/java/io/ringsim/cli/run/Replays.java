@@ -8,7 +8,7 @@ import io.ringsim.history.RunListener;
 import io.ringsim.history.RunResult;
 import io.ringsim.report.RunFolder;
 import io.ringsim.report.StoredRun;
-import io.ringsim.runtime.ShellWord;
+import io.ringsim.runtime.commandline.ShellWord;
 import io.ringsim.scenario.Scenario;
 import java.nio.file.Path;
 import java.util.List;

@@ -15,7 +15,7 @@ import io.ringsim.file.ScenarioReader;
 import io.ringsim.history.RunResult;
 import io.ringsim.input.BadInputException;
 import io.ringsim.report.StoredRun;
-import io.ringsim.runtime.ShellWord;
+import io.ringsim.runtime.commandline.ShellWord;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.sweep.Shrinker;
 import io.ringsim.sweep.TrialExecutor;

@@ -10,7 +10,7 @@ import io.ringsim.file.PluginJars;
 import io.ringsim.input.BadInputException;
 import io.ringsim.input.MalformedTextException;
 import io.ringsim.input.Source;
-import io.ringsim.runtime.ShellWord;
+import io.ringsim.runtime.commandline.ShellWord;
 import io.ringsim.streaming.channel.SharedSecret;
 import io.ringsim.sweep.cluster.SweepHost;
 import io.ringsim.sweep.cluster.SweepWorker;

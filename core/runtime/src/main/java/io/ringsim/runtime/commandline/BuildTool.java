@@ -1,6 +1,6 @@
-package io.ringsim.runtime;
+package io.ringsim.runtime.commandline;
 
-import static io.ringsim.runtime.ShellWord.quoted;
+import static io.ringsim.runtime.commandline.ShellWord.quoted;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,10 +10,8 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** The tool that runs the tests. It determines the command that replays a seed, and the directory of reports. */
-@API(status = API.Status.INTERNAL)
 public final class BuildTool {
     private static final Pattern GRADLE_TASK = Pattern.compile(".*/tmp/([^/]+)/work");
 

@@ -1,12 +1,10 @@
-package io.ringsim.runtime;
+package io.ringsim.runtime.commandline;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.regex.Pattern;
-import org.apiguardian.api.API;
 
 /** The quoting of the arguments of all commands that RingSim prints. */
-@API(status = API.Status.INTERNAL)
 public final class ShellWord {
     private static final Pattern PLAIN = Pattern.compile("(?!#)[\\w./@%+=:,#-]+");
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");

@@ -1,9 +1,8 @@
-package io.ringsim.runtime;
+package io.ringsim.runtime.commandline;
 
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
-import org.apiguardian.api.API;
 
 /**
  * An inclusive range of seeds. Immutable and thread-safe.
@@ -11,7 +10,6 @@ import org.apiguardian.api.API;
  * @param first the lowest seed
  * @param last the highest seed
  */
-@API(status = API.Status.INTERNAL)
 public record SeedRange(long first, long last) {
     private static final Pattern FORM = Pattern.compile("(-?\\d{1,18})\\.\\.(-?\\d{1,18})");
 

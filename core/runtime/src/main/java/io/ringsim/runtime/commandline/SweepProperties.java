@@ -1,9 +1,8 @@
-package io.ringsim.runtime;
+package io.ringsim.runtime.commandline;
 
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
-import org.apiguardian.api.API;
 
 /**
  * The properties that override a test's seeds. Each can also be set as an environment variable, such as
@@ -11,11 +10,10 @@ import org.apiguardian.api.API;
  *
  * @param lookup returns the value of a property
  */
-@API(status = API.Status.INTERNAL)
 public record SweepProperties(Function<String, Optional<String>> lookup) {
-    static final String SEED = "ringsim.seed";
+    public static final String SEED = "ringsim.seed";
     static final String SEEDS = "ringsim.seeds";
-    static final String RERUNS = "ringsim.reruns";
+    public static final String RERUNS = "ringsim.reruns";
 
     static final String FAIL_ON_FINDINGS = "ringsim.failOnFindings";
     private static final long DEFAULT_RERUNS = 100;
@@ -34,11 +32,11 @@ public record SweepProperties(Function<String, Optional<String>> lookup) {
     }
 
     /** Returns the maximum number of reruns for shrinking one failure. */
-    long reruns() {
+    public long reruns() {
         return value(RERUNS).map(text -> number(RERUNS, text, "", "0 or more")).orElse(DEFAULT_RERUNS);
     }
 
-    boolean failOnFindings() {
+    public boolean failOnFindings() {
         var text = value(FAIL_ON_FINDINGS).orElse("false");
         if (!text.matches("true|false")) {
             throw new IllegalArgumentException(FAIL_ON_FINDINGS + " must be true or false, not '" + text + "'");

@@ -1,4 +1,4 @@
-package io.ringsim.runtime;
+package io.ringsim.runtime.commandline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
