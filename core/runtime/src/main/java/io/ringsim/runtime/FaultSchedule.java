@@ -7,6 +7,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DeathPactException;
 import akka.dispatch.sysmsg.SystemMessage;
 import io.ringsim.runtime.SimulatedJournal.Failure;
+import io.ringsim.runtime.filesystem.VirtualFileSystem;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -27,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * frequent, and end so soon that a replica is back while its peers still hold the state of the interrupted calls.
  */
 final class FaultSchedule {
+    private static final List<String> RUNTIME_PACKAGES =
+            List.of(World.class.getPackageName(), VirtualFileSystem.class.getPackageName());
+
     private static final Duration SHORTEST = Duration.ofMillis(100);
     private static final Duration LONGEST = Duration.ofMinutes(1);
     private static final Duration LONGEST_CRASH = Duration.ofSeconds(30);
@@ -206,7 +210,7 @@ final class FaultSchedule {
         var type = message.getClass().getName();
         boolean isInternal = type.startsWith(AkkaNames.PACKAGE)
                 || type.startsWith("scala.")
-                || message.getClass().getPackageName().equals(World.class.getPackageName());
+                || RUNTIME_PACKAGES.contains(message.getClass().getPackageName());
         if (!isInternal || receiver.self().path().elements().head().equals("user")) {
             onActivity(StableNames.of(message.getClass()), world.process());
         }

@@ -1,5 +1,6 @@
 package io.ringsim.runtime;
 
+import io.ringsim.runtime.filesystem.VirtualFileSystem;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileSystems;
@@ -53,9 +54,9 @@ public final class FileHooks {
 
     private static boolean isWritable(@Nullable Object options) {
         if (options instanceof Object[] array) {
-            return VirtualFileChannel.isWritable(List.of(array));
+            return VirtualFileSystem.isWritable(List.of(array));
         }
-        return options instanceof Collection<?> set ? VirtualFileChannel.isWritable(set) : !"r".equals(options);
+        return options instanceof Collection<?> set ? VirtualFileSystem.isWritable(set) : !"r".equals(options);
     }
 
     /** Notes a call that copies or moves a source to a target. */
@@ -79,7 +80,7 @@ public final class FileHooks {
             Path directory, @Nullable String prefix, @Nullable String suffix, FileAttribute<?>... attributes)
             throws IOException {
         var world = World.current();
-        if (world == null || !(directory instanceof VirtualPath)) {
+        if (world == null || !VirtualFileSystem.isSimulated(directory)) {
             return Files.createTempFile(directory, prefix, suffix, attributes);
         }
         var name = randomName(world, prefix) + Objects.requireNonNullElse(suffix, ".tmp");
@@ -90,7 +91,7 @@ public final class FileHooks {
     public static Path createTempDirectory(Path directory, @Nullable String prefix, FileAttribute<?>... attributes)
             throws IOException {
         var world = World.current();
-        if (world == null || !(directory instanceof VirtualPath)) {
+        if (world == null || !VirtualFileSystem.isSimulated(directory)) {
             return Files.createTempDirectory(directory, prefix, attributes);
         }
         return Files.createDirectory(directory.resolve(randomName(world, prefix)), attributes);

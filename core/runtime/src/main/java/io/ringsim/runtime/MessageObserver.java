@@ -54,9 +54,10 @@ final class MessageObserver {
     private static final int SWEEP = 1_024; // finished entries are removed whenever a collection grows by this many
     private static final int CALL_DEPTH = 12;
     private static final Pattern LIBRARY = Pattern.compile("java\\.|scala\\.|" + Pattern.quote(AkkaNames.PACKAGE));
-    private static final Pattern NOT_THE_CALLER = Pattern.compile("java\\.|sun\\.|io\\.ringsim\\.runtime\\.Virtual");
-    private static final Pattern HIDDEN =
-            Pattern.compile("io\\.ringsim\\.runtime\\.(ChannelInterest|(Virtual|World|Simulated)\\w*\\$.*)|"
+    private static final Pattern NOT_THE_CALLER =
+            Pattern.compile("java\\.|sun\\.|io\\.ringsim\\.runtime\\.(filesystem\\.)?Virtual");
+    private static final Pattern HIDDEN = Pattern.compile(
+            "io\\.ringsim\\.runtime\\.(ChannelInterest|((filesystem\\.)?Virtual|World|Simulated)\\w*\\$.*)|"
                     + Pattern.quote(AkkaNames.PACKAGE)
                     + "(stream\\.(impl|Materializer).*|event\\..*|remote\\..*|actor\\.testkit\\..*|io\\.SelectionHandler.*|.*(GuardianStartup"
                     + "|RecoveryPermitter|WriteMessagesSuccessful|ClusterShardingGuardian|ClusterEvent\\$ClusterShuttingDown"

@@ -3,6 +3,8 @@ package io.ringsim.runtime;
 import io.ringsim.runtime.disk.DiskPath;
 import io.ringsim.runtime.disk.FileContents;
 import io.ringsim.runtime.disk.FileNames;
+import io.ringsim.runtime.filesystem.Disk;
+import io.ringsim.runtime.filesystem.VirtualFileSystem;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The disk behind one {@link Simulation#directory}. It adds an owner, latency and faults to the crash model of
  * {@link FileNames}. The test's own operations take no time, never fail, and are durable at once.
  */
-final class VirtualDisk {
+final class VirtualDisk implements Disk {
     /** The name of the wait in which an operation blocks. */
     static final String WAIT = "disk I/O";
 
@@ -42,9 +44,9 @@ final class VirtualDisk {
     private record Fault(RandomFault kind, long endNanos) {}
 
     final String name;
-    final List<VirtualFileChannel> channels = new ArrayList<>(); // those that are open
     private final World world;
     private final Randomness random;
+    private final VirtualFileSystem fileSystem;
     private final Path directory;
     private final List<Fault> faults = new ArrayList<>();
     private FileNames names = new FileNames(false);
@@ -56,7 +58,8 @@ final class VirtualDisk {
         this.world = world;
         this.name = name;
         this.random = world.randomness.fork("disk " + name);
-        this.directory = new VirtualFileSystem(this).getPath("/" + name);
+        this.fileSystem = new VirtualFileSystem(this);
+        this.directory = fileSystem.getPath("/" + name);
         names.createDirectory(name);
         names.sync(DiskPath.ROOT);
     }
@@ -65,8 +68,8 @@ final class VirtualDisk {
         return directory;
     }
 
-    /** Returns the current directory entries. Lookups take no time and never fail, as if they were cached. */
-    FileNames names() {
+    @Override
+    public FileNames names() {
         caller();
         return names;
     }
@@ -74,26 +77,31 @@ final class VirtualDisk {
     // ---- operations
 
     /** Shuffles a listing. The test's listings stay sorted, so that inspecting a disk does not change the run. */
-    void shuffle(List<Path> entries) {
+    @Override
+    public void shuffle(List<Path> entries) {
         if (caller() != null) {
             random.shuffle(entries);
         }
     }
 
-    FileContents create(String path) throws IOException {
+    @Override
+    public FileContents create(String path) throws IOException {
         changeEntry(path, true, () -> names.create(path, Optional.empty()));
         return names.find(path).orElseThrow();
     }
 
-    void createDirectory(String path) throws IOException {
+    @Override
+    public void createDirectory(String path) throws IOException {
         changeEntry(path, true, () -> names.createDirectory(path));
     }
 
-    void rename(String from, String to, FileContents file) throws IOException {
+    @Override
+    public void rename(String from, String to, FileContents file) throws IOException {
         changeEntry(to, false, () -> names.rename(from, to, file));
     }
 
-    void delete(String path) throws IOException {
+    @Override
+    public void delete(String path) throws IOException {
         var file = names.find(path);
         changeEntry(
                 path,
@@ -117,8 +125,8 @@ final class VirtualDisk {
         }
     }
 
-    /** Waits as long as a read or write takes. Call this before each, and before looking at the file's size. */
-    void beginTransfer(String path, boolean isWrite) throws IOException {
+    @Override
+    public void beginTransfer(String path, boolean isWrite) throws IOException {
         var process = isWrite ? writer() : caller();
         if (process != null) {
             world.faults.onActivity("disk I/O", process);
@@ -127,8 +135,8 @@ final class VirtualDisk {
         }
     }
 
-    /** Writes the remaining bytes of the buffer, or only some if the disk is full. Returns their number. */
-    int write(String path, FileContents file, long position, ByteBuffer from) throws IOException {
+    @Override
+    public int write(String path, FileContents file, long position, ByteBuffer from) throws IOException {
         var process = writer();
         int length = from.remaining();
         if (process != null && has(RandomFault.DISK_FULL) && length > 0) {
@@ -150,7 +158,8 @@ final class VirtualDisk {
         return length;
     }
 
-    void truncate(FileContents file, long size) {
+    @Override
+    public void truncate(FileContents file, long size) {
         modify(file, () -> file.truncate(size));
     }
 
@@ -162,11 +171,9 @@ final class VirtualDisk {
         }
     }
 
-    /**
-     * Fsyncs a file, or the directory at the path if the file is null. It takes effect halfway, so a crash can come
-     * before it, and a concurrent write after it.
-     */
-    void force(String path, @Nullable FileContents file) throws IOException {
+    /** The fsync takes effect halfway, so a crash can come before it, and a concurrent write after it. */
+    @Override
+    public void force(String path, @Nullable FileContents file) throws IOException {
         var process = writer();
         long half = process == null ? 0 : (randomNanos(MIN_FSYNC, MAX_FSYNC) + slowNanos()) / 2;
         if (process != null) {
@@ -248,8 +255,8 @@ final class VirtualDisk {
         return owner.current();
     }
 
-    /** Stops the finally blocks of code that was blocked during a crash, which a real process would not run. */
-    void unwindIfCrashed() {
+    @Override
+    public void unwindIfCrashed() {
         var turn = world.loop.turn();
         var process = turn == null ? null : turn.origin().process();
         if (process != null && process.hasCrashed()) {
@@ -264,7 +271,7 @@ final class VirtualDisk {
                         process.name() + " uses the directory " + directory + " of " + owner.name()
                                 + ": hosts do not share a disk. Call simulation.directory with a different name for each system");
             }
-            closeChannels();
+            fileSystem.closeChannels();
         }
         owner = process;
     }
@@ -276,7 +283,7 @@ final class VirtualDisk {
 
     /** Closes the files of the owner, which has died. A power loss also discards a part of the unsynced changes. */
     void ownerDied(VirtualProcess process, boolean isPowerLoss) {
-        closeChannels();
+        fileSystem.closeChannels();
         if (!isPowerLoss) {
             return;
         }
@@ -287,10 +294,6 @@ final class VirtualDisk {
             paths.addAll(names.paths());
             paths.forEach(path -> loss(before, path).ifPresent(loss -> record(process, loss)));
         }
-    }
-
-    private void closeChannels() {
-        List.copyOf(channels).forEach(VirtualFileChannel::abort);
     }
 
     /** Describes what the last power loss has done to a path, and why. */

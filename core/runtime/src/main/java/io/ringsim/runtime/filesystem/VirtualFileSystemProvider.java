@@ -1,6 +1,6 @@
-package io.ringsim.runtime;
+package io.ringsim.runtime.filesystem;
 
-import static io.ringsim.runtime.VirtualFileSystem.unsupported;
+import static io.ringsim.runtime.filesystem.VirtualFileSystem.unsupported;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static java.nio.file.StandardOpenOption.APPEND;
@@ -45,12 +45,17 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.Nullable;
 
-/** Implements the operations of {@link Files} on one {@link VirtualDisk}, with the checks and exceptions of Linux. */
+/** Implements the operations of {@link Files} on one {@link Disk}, with the checks and exceptions of Linux. */
 final class VirtualFileSystemProvider extends FileSystemProvider {
-    private final VirtualDisk disk;
+    private final Disk disk;
+    private final List<VirtualFileChannel> openChannels = new ArrayList<>();
 
-    VirtualFileSystemProvider(VirtualDisk disk) {
+    VirtualFileSystemProvider(Disk disk) {
         this.disk = disk;
+    }
+
+    void closeChannels() {
+        List.copyOf(openChannels).forEach(VirtualFileChannel::abort);
     }
 
     private static String onDisk(Path path) {
@@ -87,7 +92,7 @@ final class VirtualFileSystemProvider extends FileSystemProvider {
         if (options.contains(APPEND) && (options.contains(READ) || options.contains(TRUNCATE_EXISTING))) {
             throw new IllegalArgumentException("APPEND cannot be combined with READ or TRUNCATE_EXISTING");
         }
-        boolean isWritable = VirtualFileChannel.isWritable(options);
+        boolean isWritable = VirtualFileSystem.isWritable(options);
         boolean creates = options.contains(CREATE_NEW) || (options.contains(CREATE) && !isPresent(path));
         if (isWritable && creates) {
             checkFree(path);
@@ -102,7 +107,7 @@ final class VirtualFileSystemProvider extends FileSystemProvider {
         if (options.contains(DELETE_ON_CLOSE)) {
             delete(path); // at once, as the JDK does on Linux
         }
-        return new VirtualFileChannel(disk, onDisk(path), file, options);
+        return new VirtualFileChannel(disk, openChannels, onDisk(path), file, options);
     }
 
     @Override

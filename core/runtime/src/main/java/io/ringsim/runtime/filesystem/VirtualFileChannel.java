@@ -1,10 +1,9 @@
-package io.ringsim.runtime;
+package io.ringsim.runtime.filesystem;
 
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.DSYNC;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.SYNC;
-import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.ringsim.runtime.disk.FileContents;
 import java.io.IOException;
@@ -25,14 +24,15 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** An open file or directory of a {@link VirtualDisk}. A directory can only be fsynced. */
+/** An open file or directory of a {@link Disk}. A directory can only be fsynced. */
 final class VirtualFileChannel extends FileChannel {
     /** The position of a read or write that uses and advances the channel's own position. */
     private static final long CURRENT = -1;
 
     private static final int TRANSFER_BYTES = 64 * 1024;
 
-    private final VirtualDisk disk;
+    private final Disk disk;
+    private final List<VirtualFileChannel> openChannels; // of the whole disk
     private final String path;
     private final @Nullable FileContents file; // null for a directory
     private final boolean isReadable;
@@ -43,19 +43,20 @@ final class VirtualFileChannel extends FileChannel {
     private long position;
 
     VirtualFileChannel(
-            VirtualDisk disk, String path, @Nullable FileContents file, Collection<? extends OpenOption> options) {
+            Disk disk,
+            List<VirtualFileChannel> openChannels,
+            String path,
+            @Nullable FileContents file,
+            Collection<? extends OpenOption> options) {
         this.disk = disk;
+        this.openChannels = openChannels;
         this.path = path;
         this.file = file;
-        this.isWritable = isWritable(options);
+        this.isWritable = VirtualFileSystem.isWritable(options);
         this.isReadable = options.contains(READ) || !isWritable;
         this.appends = options.contains(APPEND);
         this.syncsEachWrite = options.contains(SYNC) || options.contains(DSYNC);
-        disk.channels.add(this);
-    }
-
-    static boolean isWritable(Collection<?> options) {
-        return options.contains(WRITE) || options.contains(APPEND);
+        openChannels.add(this);
     }
 
     private void checkOpen() throws ClosedChannelException {
@@ -222,7 +223,7 @@ final class VirtualFileChannel extends FileChannel {
     @Override
     public FileLock lock(long from, long size, boolean shared) throws IOException {
         var contents = shared ? file() : writableFile();
-        for (var channel : disk.channels) {
+        for (var channel : openChannels) {
             if (channel.file == contents && channel.locks.stream().anyMatch(lock -> lock.overlaps(from, size))) {
                 throw new OverlappingFileLockException();
             }
@@ -259,6 +260,6 @@ final class VirtualFileChannel extends FileChannel {
     @Override
     protected void implCloseChannel() {
         locks.clear();
-        disk.channels.remove(this);
+        openChannels.remove(this);
     }
 }

@@ -1,4 +1,4 @@
-package io.ringsim.runtime;
+package io.ringsim.runtime.filesystem;
 
 import java.io.File;
 import java.io.IOException;
@@ -16,7 +16,7 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A path on a {@link VirtualDisk}. Immutable.
+ * A path on a {@link Disk}. Immutable.
  *
  * @param syntax a path of the default file system with the same names, which parses and combines them
  */

@@ -1,23 +1,40 @@
-package io.ringsim.runtime;
+package io.ringsim.runtime.filesystem;
 
 import java.nio.file.FileStore;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.WatchService;
 import java.nio.file.attribute.UserPrincipalLookupService;
 import java.nio.file.spi.FileSystemProvider;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 
-/** The file system of one {@link VirtualDisk}. Its root contains the directory that the test has asked for. */
-final class VirtualFileSystem extends FileSystem {
+/** The file system of one {@link Disk}. Its root contains the directory that the test has asked for. */
+public final class VirtualFileSystem extends FileSystem {
     private final VirtualFileSystemProvider provider;
 
-    VirtualFileSystem(VirtualDisk disk) {
+    public VirtualFileSystem(Disk disk) {
         this.provider = new VirtualFileSystemProvider(disk);
+    }
+
+    /** Returns whether a file that is opened with these options can be written. */
+    public static boolean isWritable(Collection<?> options) {
+        return options.contains(StandardOpenOption.WRITE) || options.contains(StandardOpenOption.APPEND);
+    }
+
+    /** Returns whether the path belongs to a simulated directory. */
+    public static boolean isSimulated(Path path) {
+        return path instanceof VirtualPath;
+    }
+
+    /** Closes all open files, because their process has ended. */
+    public void closeChannels() {
+        provider.closeChannels();
     }
 
     static UnsupportedOperationException unsupported(String feature, String remedy) {
