@@ -1,9 +1,11 @@
 package io.ringsim.runtime;
 
-import io.ringsim.runtime.OrderSearch.Verdict;
-import io.ringsim.runtime.RecordedCall.Moment;
-import io.ringsim.runtime.RecordedCall.Outcome;
 import io.ringsim.runtime.StepAssertions.Violated;
+import io.ringsim.runtime.linearizability.CallOverlap;
+import io.ringsim.runtime.linearizability.HistoryChecker;
+import io.ringsim.runtime.linearizability.RecordedCall;
+import io.ringsim.runtime.linearizability.RecordedCall.Moment;
+import io.ringsim.runtime.linearizability.RecordedCall.Outcome;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
@@ -158,7 +160,8 @@ public final class CallHistory<C, R extends @Nullable Object> {
         var now = nextMoment();
         var call = calls.get(index);
         if (call.outcome() != Outcome.UNKNOWN) {
-            throw new IllegalStateException(call + " already has an outcome; begin a new call for each request");
+            throw new IllegalStateException(
+                    call.describe(MessageText::of) + " already has an outcome; begin a new call for each request");
         }
         if (inFlight.get(index)) {
             inFlight.clear(index);
@@ -246,20 +249,21 @@ public final class CallHistory<C, R extends @Nullable Object> {
             byKey.computeIfAbsent(typed.keyOf(call.call()), any -> new ArrayList<>())
                     .add(normalized);
         }
+        var specification = typed.specification();
         overlap = new CallOverlap();
-        overlap.add(name, typed, byKey.values());
-        Violated undecided = null;
-        for (var key : byKey.entrySet()) {
-            var partition = new HistoryPartition<>(typed, key.getValue(), stateLimit);
-            var report = new HistoryReport<>(partition, key.getKey());
-            if (partition.search.verdict == Verdict.VIOLATED) {
-                return report.violation(name);
-            }
-            if (partition.search.verdict == Verdict.UNDECIDED && undecided == null) {
-                undecided = new Violated(name + " is undecided:", report.undecided(stateLimit), null);
-                undecided.isUndecided = true;
-            }
+        overlap.add(name, specification, byKey.values());
+        var checker = new HistoryChecker<>(specification, stateLimit, MessageText::of);
+        return checker.check(byKey).map(this::toError).orElse(null);
+    }
+
+    private Violated toError(HistoryChecker.Failure checkFailure) {
+        if (checkFailure.isUndecided()) {
+            var undecided = new Violated(name + " is undecided:", checkFailure.description(), null);
+            undecided.isUndecided = true;
+            return undecided;
         }
-        return undecided;
+        var violated = new Violated(name + " is not linearizable:", checkFailure.description(), null);
+        violated.conflict = new ConflictSpan(checkFailure.moments());
+        return violated;
     }
 }

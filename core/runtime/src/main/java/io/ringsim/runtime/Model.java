@@ -1,5 +1,6 @@
 package io.ringsim.runtime;
 
+import io.ringsim.runtime.linearizability.Specification;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -22,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  * @param <R> the type of the results
  */
 public final class Model<S extends @Nullable Object, C, R extends @Nullable Object> {
-    final S initial;
-    final BiFunction<S, C, S> nextState;
-    final BiFunction<S, C, R> result;
+    private final S initial;
+    private final BiFunction<S, C, S> nextState;
+    private final BiFunction<S, C, R> result;
     private final @Nullable Function<C, ?> key;
     private final boolean isBuiltIn;
 
@@ -99,13 +100,33 @@ public final class Model<S extends @Nullable Object, C, R extends @Nullable Obje
         return isBuiltIn ? ((KeyValueCall) call).normalize(recorded) : recorded;
     }
 
-    /** Returns true if the call is known to change no state in which it has this result. */
-    boolean onlyReads(C call, @Nullable Object recorded) {
-        return isBuiltIn && ((KeyValueCall) call).onlyReads(recorded);
-    }
+    /** Returns this model in the form that the linearizability checker uses. */
+    Specification<S, C> specification() {
+        return new Specification<S, C>() {
+            @Override
+            public S initial() {
+                return initial;
+            }
 
-    /** Returns true if the state after the call is known not to depend on the state before the call. */
-    boolean overwrites(C call) {
-        return isBuiltIn && ((KeyValueCall) call).overwrites();
+            @Override
+            public S nextState(S state, C call) {
+                return nextState.apply(state, call);
+            }
+
+            @Override
+            public @Nullable Object result(S state, C call) {
+                return result.apply(state, call);
+            }
+
+            @Override
+            public boolean onlyReads(C call, @Nullable Object recorded) {
+                return isBuiltIn && ((KeyValueCall) call).onlyReads(recorded);
+            }
+
+            @Override
+            public boolean overwrites(C call) {
+                return isBuiltIn && ((KeyValueCall) call).overwrites();
+            }
+        };
     }
 }

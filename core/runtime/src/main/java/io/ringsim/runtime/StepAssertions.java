@@ -1,5 +1,6 @@
 package io.ringsim.runtime;
 
+import io.ringsim.runtime.linearizability.CallOverlap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

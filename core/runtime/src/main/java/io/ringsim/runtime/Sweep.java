@@ -3,6 +3,7 @@ package io.ringsim.runtime;
 import io.ringsim.runtime.SeedRun.Verdict;
 import io.ringsim.runtime.commandline.SeedRange;
 import io.ringsim.runtime.commandline.SweepProperties;
+import io.ringsim.runtime.linearizability.CallOverlap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -34,7 +35,9 @@ class CallHistoryTest {
     /** Appends a number and returns null, or reads the log if the number is 0. */
     private static final Model<List<Integer>, Integer, Object> LOG = Model.of(
             List.of(),
-            (log, entry) -> entry == 0 ? log : HistoryPartition.concat(log, List.of(entry)),
+            (log, entry) -> entry == 0
+                    ? log
+                    : Stream.concat(log.stream(), Stream.of(entry)).toList(),
             (log, entry) -> entry == 0 ? log : null);
 
     private final Simulation simulation = Simulation.seeded(1);

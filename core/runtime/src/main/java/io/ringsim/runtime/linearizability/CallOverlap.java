@@ -1,6 +1,6 @@
-package io.ringsim.runtime;
+package io.ringsim.runtime.linearizability;
 
-import io.ringsim.runtime.RecordedCall.Outcome;
+import io.ringsim.runtime.linearizability.RecordedCall.Outcome;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Counts the calls that contended with another call, to warn of histories that cannot show a race. */
-final class CallOverlap {
+public final class CallOverlap {
     private record Count(long calls, long contended) {
         Count plus(Count other) {
             return new Count(calls + other.calls, contended + other.contended);
@@ -24,7 +24,7 @@ final class CallOverlap {
      * Adds the calls of a history, by key and in the order of their starts. Two reads do not contend. A call with an
      * unknown outcome never ends, and would seem to overlap all later calls, so only its start counts.
      */
-    <C> void add(String history, Model<?, C, ?> model, Collection<List<RecordedCall<C>>> partitions) {
+    public <C> void add(String history, Specification<?, C> model, Collection<List<RecordedCall<C>>> partitions) {
         for (var calls : partitions) {
             var contended = new BitSet();
             for (int i = 0; i < calls.size(); i++) {
@@ -43,12 +43,12 @@ final class CallOverlap {
         }
     }
 
-    void addAll(CallOverlap other) {
+    public void addAll(CallOverlap other) {
         other.histories.forEach((history, count) -> histories.merge(history, count, Count::plus));
     }
 
     /** Prints a warning for each history with too little overlap to standard error, and resets the counts. */
-    void warn(String test) {
+    public void warn(String test) {
         histories.forEach((history, count) -> {
             if (count.calls >= MIN_CALLS && count.contended * 100 < count.calls * MIN_PERCENT) {
                 System.err.println("RingSim: warning: " + history + " of " + test + " has too little overlap to show a"

@@ -1,10 +1,15 @@
-package io.ringsim.runtime;
+package io.ringsim.runtime.linearizability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringsim.runtime.OrderSearch.Verdict;
-import io.ringsim.runtime.RecordedCall.Moment;
-import io.ringsim.runtime.RecordedCall.Outcome;
+import io.ringsim.runtime.KeyValueCall;
+import io.ringsim.runtime.Model;
+import io.ringsim.runtime.Randomness;
+import io.ringsim.runtime.Specifications;
+import io.ringsim.runtime.TestTier;
+import io.ringsim.runtime.linearizability.OrderSearch.Verdict;
+import io.ringsim.runtime.linearizability.RecordedCall.Moment;
+import io.ringsim.runtime.linearizability.RecordedCall.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +24,7 @@ class BruteForceTest {
 
     @Test
     void agreesOnARegisterWithCompareAndSet() {
-        compare(Model.register(0), random -> switch (random.nextInt(3)) {
+        compare(Specifications.of(Model.register(0)), random -> switch (random.nextInt(3)) {
             case 0 -> KeyValueCall.read();
             case 1 -> KeyValueCall.write(random.nextInt(3));
             default -> KeyValueCall.compareAndSet(random.nextInt(3), random.nextInt(3));
@@ -33,10 +38,10 @@ class BruteForceTest {
                 (items, call) -> call.equals("poll") ? items.substring(Math.min(1, items.length())) : items + call,
                 (items, call) -> call.equals("poll") ? items.substring(0, Math.min(1, items.length())) : "added");
 
-        compare(queue, random -> random.pick(List.of("a", "b", "c", "poll", "poll", "poll")));
+        compare(Specifications.of(queue), random -> random.pick(List.of("a", "b", "c", "poll", "poll", "poll")));
     }
 
-    private static <S, C> void compare(Model<S, C, ?> model, Function<Randomness, C> anyCall) {
+    private static <S, C> void compare(Specification<S, C> model, Function<Randomness, C> anyCall) {
         int violations = 0;
         for (int seed = 1; seed <= HISTORIES; seed++) {
             var calls = history(model, anyCall, Randomness.of(seed));
@@ -55,7 +60,7 @@ class BruteForceTest {
     }
 
     private static <S, C> void assertMinimalViolation(
-            Model<S, C, ?> model, HistoryPartition<S, C> partition, int seed) {
+            Specification<S, C> model, HistoryPartition<S, C> partition, int seed) {
         var conflict = partition.shrink();
 
         assertThat(conflict.earlier()).as("seed %d", seed).isZero();
@@ -71,13 +76,13 @@ class BruteForceTest {
 
     /** Generates calls of up to four clients. A result comes from the current state, or else from a random state. */
     private static <S, C> List<RecordedCall<C>> history(
-            Model<S, C, ?> model, Function<Randomness, C> anyCall, Randomness random) {
+            Specification<S, C> model, Function<Randomness, C> anyCall, Randomness random) {
         int size = random.nextInt(3, MAX_CALLS + 1);
         int clients = random.nextInt(1, 5);
         double unknown = random.pick(List.of(0.1, 0.25, 0.5));
         var calls = new ArrayList<RecordedCall<C>>();
         var open = new ArrayList<Integer>();
-        var state = model.initial;
+        var state = model.initial();
         for (int event = 0; calls.size() < size || !open.isEmpty(); event++) {
             var now = new Moment(event, Duration.ZERO);
             if (open.isEmpty() || (calls.size() < size && open.size() < clients && random.nextBoolean())) {
@@ -88,37 +93,37 @@ class BruteForceTest {
             }
             int index = open.remove(random.nextInt(open.size()));
             var call = calls.get(index);
-            var seen = random.nextBoolean() ? state : model.nextState.apply(model.initial, anyCall.apply(random));
+            var seen = random.nextBoolean() ? state : model.nextState(model.initial(), anyCall.apply(random));
             if (random.withProbability(0.1)) {
                 calls.set(index, call.ended(now, Outcome.FAILED, null));
             } else if (!random.withProbability(unknown)) {
-                calls.set(index, call.ended(now, Outcome.RETURNED, model.result.apply(seen, call.call())));
+                calls.set(index, call.ended(now, Outcome.RETURNED, model.result(seen, call.call())));
             }
-            state = random.withProbability(0.8) ? model.nextState.apply(state, call.call()) : state;
+            state = random.withProbability(0.8) ? model.nextState(state, call.call()) : state;
         }
         return calls;
     }
 
     /** Returns whether an order exists if only the required calls have a known outcome, apart from the failed calls. */
     private static <S, C> boolean canOrder(
-            Model<S, C, ?> model, List<RecordedCall<C>> calls, List<RecordedCall<C>> required) {
+            Specification<S, C> model, List<RecordedCall<C>> calls, List<RecordedCall<C>> required) {
         var possible =
                 calls.stream().filter(call -> call.outcome() != Outcome.FAILED).toList();
-        return canOrder(model, model.initial, possible, required);
+        return canOrder(model, model.initial(), possible, required);
     }
 
     private static <S, C> boolean canOrder(
-            Model<S, C, ?> model, S state, List<RecordedCall<C>> remaining, List<RecordedCall<C>> required) {
+            Specification<S, C> model, S state, List<RecordedCall<C>> remaining, List<RecordedCall<C>> required) {
         for (var call : remaining) {
             boolean isTooEarly = false;
             boolean hasWrongResult = false;
             for (var other : required) {
                 isTooEarly |= other.end().sequence() < call.start().sequence();
                 hasWrongResult |=
-                        isSame(other, call) && !Objects.equals(call.result(), model.result.apply(state, call.call()));
+                        isSame(other, call) && !Objects.equals(call.result(), model.result(state, call.call()));
             }
             if (!required.isEmpty() && !isTooEarly && !hasWrongResult) {
-                var next = model.nextState.apply(state, call.call());
+                var next = model.nextState(state, call.call());
                 if (canOrder(model, next, without(remaining, call), without(required, call))) {
                     return true;
                 }

@@ -1,9 +1,10 @@
-package io.ringsim.runtime;
+package io.ringsim.runtime.linearizability;
 
-import io.ringsim.runtime.OrderSearch.Verdict;
-import io.ringsim.runtime.RecordedCall.Moment;
-import io.ringsim.runtime.RecordedCall.Outcome;
-import io.ringsim.runtime.StepAssertions.Violated;
+import io.ringsim.runtime.linearizability.HistoryChecker.Failure;
+import io.ringsim.runtime.linearizability.HistoryChecker.ValueFormat;
+import io.ringsim.runtime.linearizability.OrderSearch.Verdict;
+import io.ringsim.runtime.linearizability.RecordedCall.Moment;
+import io.ringsim.runtime.linearizability.RecordedCall.Outcome;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param key the key of the partition, if the model has keys
  */
-record HistoryReport<S, C>(HistoryPartition<S, C> partition, Optional<Object> key) {
+record HistoryReport<S, C>(HistoryPartition<S, C> partition, Optional<Object> key, ValueFormat format) {
     private static final int MAX_LISTED = 4;
     private static final int MAX_TEXT = 70;
     private static final int BAR_STEP = 3; // characters from one event to the next
@@ -31,23 +32,22 @@ record HistoryReport<S, C>(HistoryPartition<S, C> partition, Optional<Object> ke
                 + count(partition.returned.size(), "completed call") + " and "
                 + count(partition.with(Outcome.UNKNOWN).size(), "unknown outcome")
                 + ". It found no order that includes "
-                + partition.stuckCall() + ", which returned "
+                + partition.stuckCall().describe(format) + ", which returned "
                 + text(partition.stuckCall().result()) + " at "
                 + seconds(partition.stuckCall().end())
                 + " s. That need not be a bug.\nUse more keys or fewer concurrent clients, wait longer after a timeout,"
                 + " call failed() for calls that certainly had no effect, or raise history.stateLimit(states).";
     }
 
-    Violated violation(String history) {
+    Failure violation() {
         var conflict = partition.shrink();
         var causes = conflict.earlier() > 0 ? List.<RecordedCall<C>>of() : causes(conflict.calls());
         var context = causes.size() > MAX_LISTED ? List.<RecordedCall<C>>of() : causes;
-        var violated = new Violated(history + " is not linearizable:", describe(conflict, context), null);
-        violated.conflict = new ConflictSpan(moments(HistoryPartition.concat(conflict.calls(), context)).stream()
+        var times = moments(HistoryPartition.concat(conflict.calls(), context)).stream()
                 .filter(moment -> !moment.equals(Moment.NEVER))
                 .map(Moment::time)
-                .toList());
-        return violated;
+                .toList();
+        return new Failure(false, describe(conflict, context), times);
     }
 
     private String describe(HistoryPartition.Conflict<C> conflict, List<RecordedCall<C>> context) {
@@ -89,7 +89,7 @@ record HistoryReport<S, C>(HistoryPartition<S, C> partition, Optional<Object> ke
         if (!shown.contains(call)) {
             return "";
         }
-        var sentence = "\nFor " + call + ", the model allows " + list(allowed, " or ") + ".";
+        var sentence = "\nFor " + call.describe(format) + ", the model allows " + list(allowed, " or ") + ".";
         var types = allowed.stream()
                 .flatMap(allowedValue -> type(allowedValue).stream())
                 .toList();
@@ -98,9 +98,9 @@ record HistoryReport<S, C>(HistoryPartition<S, C> partition, Optional<Object> ke
             return sentence + " The recorded value is of type " + actual.get() + ", and the model's of type "
                     + types.get(0) + ".";
         }
-        var recorded = MessageText.of(call.result());
+        var recorded = format.text(call.result());
         boolean looksEqual = recorded.length() <= MAX_TEXT
-                && allowed.stream().map(MessageText::of).anyMatch(recorded::equals);
+                && allowed.stream().map(format::text).anyMatch(recorded::equals);
         return sentence + (looksEqual ? " The recorded result looks the same, but equals returns false." : "");
     }
 
@@ -118,9 +118,10 @@ record HistoryReport<S, C>(HistoryPartition<S, C> partition, Optional<Object> ke
                 : partition.search(partition.returned, call -> call.outcome() != Outcome.RETURNED).usedCalls().stream()
                         .filter(failed::contains)
                         .toList();
+        var descriptions = effective.stream().map(call -> call.describe(format)).toList();
         return effective.isEmpty()
                 ? ""
-                : "\nThe results are correct if " + list(effective, " and ") + " took effect despite failed().";
+                : "\nThe results are correct if " + list(descriptions, " and ") + " took effect despite failed().";
     }
 
     /** Draws the calls in the order of their starts. The bars show the order of the events, and are not to scale. */
@@ -154,14 +155,14 @@ record HistoryReport<S, C>(HistoryPartition<S, C> partition, Optional<Object> ke
     }
 
     private static String table(List<List<String>> rows) {
-        var format = new StringBuilder();
+        var rowFormat = new StringBuilder();
         for (int i = 0; i < rows.get(0).size(); i++) {
             int column = i;
             int width = rows.stream().mapToInt(row -> row.get(column).length()).reduce(1, Math::max);
-            format.append("  %-").append(width).append('s');
+            rowFormat.append("  %-").append(width).append('s');
         }
         return rows.stream()
-                .map(row -> String.format(Locale.ROOT, format.toString(), row.toArray())
+                .map(row -> String.format(Locale.ROOT, rowFormat.toString(), row.toArray())
                                 .stripTrailing() + "\n")
                 .collect(Collectors.joining());
     }
@@ -171,14 +172,14 @@ record HistoryReport<S, C>(HistoryPartition<S, C> partition, Optional<Object> ke
     }
 
     /** Abbreviates a long value in the middle, because logs and queues differ at their ends. */
-    private static String text(@Nullable Object value) {
-        var text = MessageText.of(value);
+    private String text(@Nullable Object value) {
+        var text = format.text(value);
         if (text.length() <= MAX_TEXT) {
             return text;
         }
         var whole = String.valueOf(value);
         var end = whole.substring(Math.max(0, whole.length() - MAX_TEXT / 2));
-        return text.substring(0, MAX_TEXT / 2) + "..." + MessageText.of(end);
+        return text.substring(0, MAX_TEXT / 2) + "..." + format.text(end);
     }
 
     private static String seconds(Moment moment) {
@@ -189,11 +190,11 @@ record HistoryReport<S, C>(HistoryPartition<S, C> partition, Optional<Object> ke
         return number + " " + noun + (number == 1 ? "" : "s");
     }
 
-    private static String list(Collection<?> values, String conjunction) {
+    private String list(Collection<?> values, String conjunction) {
         var omittedSuffix = values.size() > MAX_LISTED ? conjunction + (values.size() - MAX_LISTED) + " more" : "";
         return values.stream()
                 .limit(MAX_LISTED)
-                .map(HistoryReport::text)
+                .map(this::text)
                 .collect(Collectors.joining(conjunction, "", omittedSuffix));
     }
 }

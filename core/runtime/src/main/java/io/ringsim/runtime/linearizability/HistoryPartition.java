@@ -1,7 +1,7 @@
-package io.ringsim.runtime;
+package io.ringsim.runtime.linearizability;
 
-import io.ringsim.runtime.OrderSearch.Verdict;
-import io.ringsim.runtime.RecordedCall.Outcome;
+import io.ringsim.runtime.linearizability.OrderSearch.Verdict;
+import io.ringsim.runtime.linearizability.RecordedCall.Outcome;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -27,12 +27,12 @@ final class HistoryPartition<S, C> {
     private static final int CALLS_AFTER_EARLIER = 3; // enough for an old write, a new write and a read
     private static final long SHRINKING_STEPS = 20_000L * OrderSearch.STEPS_PER_STATE;
 
-    private final Model<S, C, ?> model;
+    private final Specification<S, C> model;
     final List<RecordedCall<C>> calls; // in the order of their starts
     final List<RecordedCall<C>> returned; // in the order of their ends
     final OrderSearch<S, C> search;
 
-    HistoryPartition(Model<S, C, ?> model, List<RecordedCall<C>> calls, int stateLimit) {
+    HistoryPartition(Specification<S, C> model, List<RecordedCall<C>> calls, int stateLimit) {
         this.model = model;
         this.calls = calls;
         this.returned = with(Outcome.RETURNED).stream()

@@ -1,4 +1,4 @@
-package io.ringsim.runtime;
+package io.ringsim.runtime.linearizability;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -14,7 +14,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The search for an order of calls that a {@link Model} allows, by the algorithm of Wing and Gong with Lowe's
+ * The search for an order of calls that a {@link Specification} allows, by the algorithm of Wing and Gong with Lowe's
  * memoization. Every required call must take effect between its start and its end, with its result. An optional call
  * may take effect at any time after its start, with any result, or never.
  *
@@ -55,7 +55,7 @@ final class OrderSearch<S, C> {
     private record Node<S>(
             Position<S> position, BitSet used, boolean followsOptional, boolean triesOptional, int priority, long id) {}
 
-    private final Model<S, C, ?> model;
+    private final Specification<S, C> model;
     private final List<RecordedCall<C>> required;
     private final List<List<Integer>> concurrent =
             new ArrayList<>(); // each call, and the later calls that may precede it
@@ -77,7 +77,8 @@ final class OrderSearch<S, C> {
      * @param required calls in the order of their ends
      * @param others the optional calls, in the order of their starts
      */
-    OrderSearch(Model<S, C, ?> model, List<RecordedCall<C>> required, List<RecordedCall<C>> others, long stepsMax) {
+    OrderSearch(
+            Specification<S, C> model, List<RecordedCall<C>> required, List<RecordedCall<C>> others, long stepsMax) {
         this.model = model;
         this.required = required;
         for (int call = 0; call < required.size(); call++) {
@@ -93,7 +94,7 @@ final class OrderSearch<S, C> {
             optional.addAll(group);
             groupEnds.add(optional.size());
         }
-        visit(new Position<>(0, new BitSet(), model.initial), new BitSet(), false);
+        visit(new Position<>(0, new BitSet(), model.initial()), new BitSet(), false);
         furthest = queue.element();
         verdict = run(stepsMax);
         visited.clear();
@@ -135,7 +136,7 @@ final class OrderSearch<S, C> {
             }
             steps++;
             var call = required.get(index);
-            Object result = model.result.apply(at.state, call.call());
+            Object result = model.result(at.state, call.call());
             if (index == furthest.position.next && at.next == index) {
                 allowed.add(result);
             }
@@ -160,7 +161,7 @@ final class OrderSearch<S, C> {
         var done = (BitSet) at.ahead.clone();
         done.set(index - at.next);
         int passed = done.nextClearBit(0);
-        var state = model.nextState.apply(at.state, required.get(index).call());
+        var state = model.nextState(at.state, required.get(index).call());
         visit(new Position<>(at.next + passed, done.get(passed, done.length()), state), node.used, false);
     }
 
@@ -178,7 +179,7 @@ final class OrderSearch<S, C> {
                 continue;
             }
             steps++;
-            var state = model.nextState.apply(at.state, call);
+            var state = model.nextState(at.state, call);
             if (!Objects.equals(state, at.state)) {
                 var used = (BitSet) node.used.clone();
                 used.set(index);

@@ -1,33 +1,34 @@
-package io.ringsim.runtime;
+package io.ringsim.runtime.linearizability;
 
+import io.ringsim.runtime.linearizability.HistoryChecker.ValueFormat;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call of a {@link CallHistory}.
+ * One call of a history.
  *
  * @param end the moment of the outcome; {@link Moment#NEVER} if the outcome is unknown
  */
-record RecordedCall<C>(
+public record RecordedCall<C>(
         String client,
         C call,
         Moment start,
         Moment end,
         Outcome outcome,
         @Nullable Object result) {
-    enum Outcome {
+    public enum Outcome {
         RETURNED,
         FAILED,
         UNKNOWN
     }
 
     /** A point in a history. The sequence number orders the events of one virtual instant. */
-    record Moment(int sequence, Duration time) {
-        static final Moment NEVER = new Moment(Integer.MAX_VALUE, Duration.ZERO);
+    public record Moment(int sequence, Duration time) {
+        public static final Moment NEVER = new Moment(Integer.MAX_VALUE, Duration.ZERO);
     }
 
-    RecordedCall<C> ended(Moment at, Outcome how, @Nullable Object with) {
+    public RecordedCall<C> ended(Moment at, Outcome how, @Nullable Object with) {
         return new RecordedCall<>(client, call, start, at, how, with);
     }
 
@@ -39,8 +40,8 @@ record RecordedCall<C>(
         return call.equals(other.call) && Objects.equals(result, other.result);
     }
 
-    @Override
-    public String toString() {
-        return MessageText.of(call) + " by " + client;
+    /** Returns the call and its client, for a report. */
+    public String describe(ValueFormat format) {
+        return format.text(call) + " by " + client;
     }
 }
