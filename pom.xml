@@ -731,10 +731,7 @@
             <exclude>io/ringsim/host/LiveRing.java</exclude>
             <exclude>io/ringsim/host/NodeHooks.java</exclude>
             <exclude>io/ringsim/host/ObservedNode.java</exclude>
-            <exclude>io/ringsim/host/Profile.java</exclude>
             <exclude>io/ringsim/host/Readiness.java</exclude>
-            <exclude>io/ringsim/host/Setting.java</exclude>
-            <exclude>io/ringsim/host/SettingTable.java</exclude>
             <exclude>io/ringsim/host/SimulatedHostDisks.java</exclude>
             <exclude>io/ringsim/host/UsersFile.java</exclude>
             <exclude>io/ringsim/node/ClientCommand.java</exclude>

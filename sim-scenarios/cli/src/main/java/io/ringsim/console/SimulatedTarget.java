@@ -17,7 +17,7 @@ import io.ringsim.cql.syntax.CqlSecrets;
 import io.ringsim.cql.syntax.SyntaxError;
 import io.ringsim.cql.system.CqlClusterInfo;
 import io.ringsim.data.TableId;
-import io.ringsim.host.Profile;
+import io.ringsim.host.setting.Profile;
 import io.ringsim.input.MalformedTextException;
 import io.ringsim.input.Units;
 import io.ringsim.network.simulated.LinkSet;

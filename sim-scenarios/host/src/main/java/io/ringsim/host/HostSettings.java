@@ -6,6 +6,8 @@ import com.typesafe.config.ConfigFactory;
 import io.ringsim.coordinator.CoordinatorSettings;
 import io.ringsim.cql.server.CqlAccessSettings;
 import io.ringsim.data.TableMetadata;
+import io.ringsim.host.setting.Profile;
+import io.ringsim.host.setting.Tuning;
 import io.ringsim.operation.OperationSettings;
 import io.ringsim.ring.CassandraTokenAllocator;
 import io.ringsim.ring.Keyspace;
@@ -176,58 +178,6 @@ public record HostSettings(
          */
         public Optional<NodeId> replaced(NodeId node) {
             return Optional.ofNullable(replaced.get(node));
-        }
-    }
-
-    /**
-     * The settings of each node's subsystems, on a host or in a simulated ring. Immutable.
-     *
-     * @param engine the commit log, memtables and compaction
-     * @param streaming the streaming protocol and throttle
-     * @param operations the delays and rules of topology operations
-     * @param requests the request timeouts, hints and read repair
-     */
-    @API(status = API.Status.INTERNAL)
-    public record Tuning(
-            EngineSettings engine,
-            StreamingSettings streaming,
-            OperationSettings operations,
-            CoordinatorSettings requests) {
-        /** {@return the defaults of {@link Profile#RINGSIM}} */
-        public static Tuning defaults() {
-            return new Tuning(
-                    EngineSettings.defaults(),
-                    Profile.RINGSIM.streaming(),
-                    Profile.RINGSIM.operations(),
-                    Profile.RINGSIM.requests());
-        }
-
-        /** {@return the streaming settings in effect} Limits for entire SSTables apply only if those are streamed. */
-        public StreamingSettings streamingInEffect() {
-            var limits = streaming.throughput();
-            return engine.streamEntireSSTables()
-                    ? streaming
-                    : streaming.withThroughput(limits.outbound(), limits.interDc());
-        }
-
-        /** {@return a copy with other storage engine settings} */
-        public Tuning with(EngineSettings changed) {
-            return new Tuning(changed, streaming, operations, requests);
-        }
-
-        /** {@return a copy with other streaming settings} */
-        public Tuning with(StreamingSettings changed) {
-            return new Tuning(engine, changed, operations, requests);
-        }
-
-        /** {@return a copy with other settings for topology operations} */
-        public Tuning with(OperationSettings changed) {
-            return new Tuning(engine, streaming, changed, requests);
-        }
-
-        /** {@return a copy with other settings for client requests} */
-        public Tuning with(CoordinatorSettings changed) {
-            return new Tuning(engine, streaming, operations, changed);
         }
     }
 

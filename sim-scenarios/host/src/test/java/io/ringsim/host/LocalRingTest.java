@@ -14,6 +14,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
 import io.ringsim.host.RingException.Kind;
+import io.ringsim.host.setting.SettingTable;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.RingEvent;

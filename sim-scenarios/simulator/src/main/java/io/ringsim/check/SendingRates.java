@@ -2,7 +2,7 @@ package io.ringsim.check;
 
 import io.ringsim.data.Amounts;
 import io.ringsim.history.RunResult.SessionRun;
-import io.ringsim.host.HostSettings.Tuning;
+import io.ringsim.host.setting.Tuning;
 import io.ringsim.network.Channel;
 import io.ringsim.network.WireMessage;
 import io.ringsim.network.simulated.NetworkObserver;

@@ -2,7 +2,7 @@ package io.ringsim.file;
 
 import static io.ringsim.scenario.syntax.FormKey.inherited;
 
-import io.ringsim.host.Profile;
+import io.ringsim.host.setting.Profile;
 import io.ringsim.input.Units;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Model;

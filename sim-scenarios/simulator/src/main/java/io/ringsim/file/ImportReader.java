@@ -1,6 +1,6 @@
 package io.ringsim.file;
 
-import io.ringsim.host.Profile;
+import io.ringsim.host.setting.Profile;
 import io.ringsim.input.BadInputException;
 import io.ringsim.input.Source;
 import io.ringsim.nodetool.ClusterFiles;

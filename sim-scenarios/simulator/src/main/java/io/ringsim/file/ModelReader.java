@@ -1,9 +1,9 @@
 package io.ringsim.file;
 
-import io.ringsim.host.HostSettings.Tuning;
-import io.ringsim.host.Profile;
-import io.ringsim.host.Setting;
-import io.ringsim.host.SettingTable;
+import io.ringsim.host.setting.Profile;
+import io.ringsim.host.setting.Setting;
+import io.ringsim.host.setting.SettingTable;
+import io.ringsim.host.setting.Tuning;
 import io.ringsim.input.MalformedTextException;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Suggestion;

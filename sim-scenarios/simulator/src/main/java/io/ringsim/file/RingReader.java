@@ -1,6 +1,6 @@
 package io.ringsim.file;
 
-import io.ringsim.host.Profile;
+import io.ringsim.host.setting.Profile;
 import io.ringsim.input.Units;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;

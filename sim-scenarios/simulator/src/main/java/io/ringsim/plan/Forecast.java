@@ -9,7 +9,7 @@ import static io.ringsim.verdict.WarningKind.UNCERTAIN_INPUT;
 import io.ringsim.balance.Topology;
 import io.ringsim.history.EmptySources;
 import io.ringsim.history.Risks;
-import io.ringsim.host.Profile;
+import io.ringsim.host.setting.Profile;
 import io.ringsim.input.BadInputException;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.OperationKind;

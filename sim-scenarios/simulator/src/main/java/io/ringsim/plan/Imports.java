@@ -2,10 +2,10 @@ package io.ringsim.plan;
 
 import io.ringsim.file.ImportReader;
 import io.ringsim.file.Replications;
-import io.ringsim.host.HostSettings.Tuning;
-import io.ringsim.host.Profile;
-import io.ringsim.host.Setting;
-import io.ringsim.host.SettingTable;
+import io.ringsim.host.setting.Profile;
+import io.ringsim.host.setting.Setting;
+import io.ringsim.host.setting.SettingTable;
+import io.ringsim.host.setting.Tuning;
 import io.ringsim.input.BadInputException;
 import io.ringsim.nodetool.ClusterTable;
 import io.ringsim.nodetool.DiskSpace;

@@ -1,6 +1,6 @@
 package io.ringsim.plan;
 
-import io.ringsim.host.Profile;
+import io.ringsim.host.setting.Profile;
 import io.ringsim.nodetool.ClusterTable;
 import io.ringsim.nodetool.DescribedReplicas;
 import io.ringsim.nodetool.DiskSpace;

@@ -6,7 +6,7 @@ import io.ringsim.balance.Topology;
 import io.ringsim.cql.type.CqlName;
 import io.ringsim.data.Amounts;
 import io.ringsim.history.Limit;
-import io.ringsim.host.Profile;
+import io.ringsim.host.setting.Profile;
 import io.ringsim.input.Problem;
 import io.ringsim.nodetool.ImportedCluster;
 import io.ringsim.nodetool.ImportedNode;

@@ -2,7 +2,7 @@ package io.ringsim.plan;
 
 import io.ringsim.balance.Topology;
 import io.ringsim.file.Replications;
-import io.ringsim.host.Profile;
+import io.ringsim.host.setting.Profile;
 import io.ringsim.input.BadInputException;
 import io.ringsim.operation.Alter;
 import io.ringsim.operation.Decommission;

@@ -3,7 +3,7 @@ package io.ringsim.process;
 import io.ringsim.hardware.NodeBacklog;
 import io.ringsim.hardware.NodeDisk;
 import io.ringsim.hardware.NodeResource;
-import io.ringsim.host.HostSettings.Tuning;
+import io.ringsim.host.setting.Tuning;
 import io.ringsim.node.Mode;
 import io.ringsim.operation.Request;
 import io.ringsim.ring.Location;

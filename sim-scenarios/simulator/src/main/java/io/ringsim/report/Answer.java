@@ -9,7 +9,7 @@ import io.ringsim.history.RunResult.ExpectationRun;
 import io.ringsim.history.RunResult.OperationRun;
 import io.ringsim.history.RunText;
 import io.ringsim.history.UnderReplication;
-import io.ringsim.host.Profile;
+import io.ringsim.host.setting.Profile;
 import io.ringsim.metric.Bound;
 import io.ringsim.metric.MetricTable;
 import io.ringsim.metric.Period;

@@ -2,7 +2,7 @@ package io.ringsim.run;
 
 import io.ringsim.file.RingTemplate;
 import io.ringsim.history.RunListener;
-import io.ringsim.host.Profile;
+import io.ringsim.host.setting.Profile;
 import io.ringsim.input.BadInputException;
 import io.ringsim.input.Problems;
 import io.ringsim.runtime.SeedRun;

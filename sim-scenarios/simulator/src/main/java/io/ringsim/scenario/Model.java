@@ -1,9 +1,9 @@
 package io.ringsim.scenario;
 
 import io.ringsim.data.TableOptions;
-import io.ringsim.host.HostSettings.Tuning;
-import io.ringsim.host.Profile;
-import io.ringsim.host.SettingTable;
+import io.ringsim.host.setting.Profile;
+import io.ringsim.host.setting.SettingTable;
+import io.ringsim.host.setting.Tuning;
 import io.ringsim.network.simulated.Latency;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;

@@ -2,7 +2,7 @@ package io.ringsim.scenario;
 
 import io.ringsim.data.Amounts;
 import io.ringsim.gossip.FailureDetector;
-import io.ringsim.host.Profile;
+import io.ringsim.host.setting.Profile;
 import io.ringsim.input.Units;
 import io.ringsim.plugin.ConfiguredPlugin;
 import io.ringsim.plugin.PluginKind;

@@ -1,7 +1,7 @@
 package io.ringsim.scenario;
 
-import io.ringsim.host.HostSettings.Tuning;
-import io.ringsim.host.Profile;
+import io.ringsim.host.setting.Profile;
+import io.ringsim.host.setting.Tuning;
 import io.ringsim.input.BadInputException;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;

@@ -1,7 +1,7 @@
 package io.ringsim.scenario;
 
 import io.ringsim.data.TableId;
-import io.ringsim.host.Profile;
+import io.ringsim.host.setting.Profile;
 import io.ringsim.input.MalformedTextException;
 import io.ringsim.input.Problems;
 import io.ringsim.input.SourceSpan;

@@ -1,8 +1,8 @@
 package io.ringsim.scenario;
 
-import io.ringsim.host.HostSettings.Tuning;
-import io.ringsim.host.Setting;
-import io.ringsim.host.SettingTable;
+import io.ringsim.host.setting.Setting;
+import io.ringsim.host.setting.SettingTable;
+import io.ringsim.host.setting.Tuning;
 import io.ringsim.ring.NodeId;
 import io.ringsim.yaml.InlineYaml;
 import io.ringsim.yaml.YamlText;

@@ -1,7 +1,7 @@
 package io.ringsim.setup;
 
 import io.ringsim.data.Amounts;
-import io.ringsim.host.Profile;
+import io.ringsim.host.setting.Profile;
 import io.ringsim.plugin.PluginKind;
 import io.ringsim.ring.CassandraTokenAllocator;
 import io.ringsim.ring.GrowingRing;

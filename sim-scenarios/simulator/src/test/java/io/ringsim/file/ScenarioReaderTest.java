@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ringsim.check.expectation.ReachesState;
 import io.ringsim.check.expectation.ReplicasAgree;
 import io.ringsim.fixtures.Golden;
-import io.ringsim.host.Profile;
+import io.ringsim.host.setting.Profile;
 import io.ringsim.input.BadInputException;
 import io.ringsim.input.Problem;
 import io.ringsim.input.Problems;

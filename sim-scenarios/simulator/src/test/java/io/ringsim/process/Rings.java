@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.check.RingInvariants;
 import io.ringsim.data.TableId;
-import io.ringsim.host.Profile;
+import io.ringsim.host.setting.Profile;
 import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.operation.Cleanup;
 import io.ringsim.operation.Operation;

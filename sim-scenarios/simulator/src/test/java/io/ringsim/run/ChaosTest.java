@@ -9,7 +9,7 @@ import io.ringsim.file.ScenarioWriter;
 import io.ringsim.fixtures.Golden;
 import io.ringsim.history.RunListener;
 import io.ringsim.history.RunResult;
-import io.ringsim.host.SettingTable;
+import io.ringsim.host.setting.SettingTable;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.operation.OperationKind;

@@ -8,7 +8,7 @@ import io.ringsim.fixtures.Golden;
 import io.ringsim.history.RunEvent;
 import io.ringsim.history.RunListener;
 import io.ringsim.history.RunResult;
-import io.ringsim.host.Profile;
+import io.ringsim.host.setting.Profile;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.scenario.Scenario;

@@ -6,7 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigRenderOptions;
 import io.ringsim.host.HostKeys;
-import io.ringsim.host.SettingTable;
+import io.ringsim.host.setting.SettingTable;
 import io.ringsim.metric.Metric;
 import io.ringsim.metric.MetricTable;
 import io.ringsim.probe.Assertion;

@@ -5,7 +5,7 @@ import io.ringsim.cli.terminal.Outputs;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.file.ScenarioReader;
 import io.ringsim.file.ScenarioWriter;
-import io.ringsim.host.Profile;
+import io.ringsim.host.setting.Profile;
 import io.ringsim.input.BadInputException;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Suggestion;

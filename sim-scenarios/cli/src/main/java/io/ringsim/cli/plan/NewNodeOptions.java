@@ -1,7 +1,7 @@
 package io.ringsim.cli.plan;
 
 import io.ringsim.cli.terminal.Arguments;
-import io.ringsim.host.Profile;
+import io.ringsim.host.setting.Profile;
 import io.ringsim.input.BadInputException;
 import io.ringsim.nodetool.NodeConfig;
 import io.ringsim.plan.LoadedRing;

@@ -7,7 +7,7 @@ import io.ringsim.balance.Availability;
 import io.ringsim.balance.Balance;
 import io.ringsim.history.OperationFacts;
 import io.ringsim.history.Risks;
-import io.ringsim.host.Profile;
+import io.ringsim.host.setting.Profile;
 import io.ringsim.plan.Forecast;
 import io.ringsim.plan.LoadedRing;
 import io.ringsim.plan.Plan;

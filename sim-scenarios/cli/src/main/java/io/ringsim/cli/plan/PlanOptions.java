@@ -1,11 +1,11 @@
 package io.ringsim.cli.plan;
 
-import static io.ringsim.host.SettingTable.CONSISTENT_RANGE_MOVEMENT;
-import static io.ringsim.host.SettingTable.ENTIRE_INTER_DC_THROUGHPUT;
-import static io.ringsim.host.SettingTable.ENTIRE_THROUGHPUT;
-import static io.ringsim.host.SettingTable.INTER_DC_THROUGHPUT;
-import static io.ringsim.host.SettingTable.RING_DELAY;
-import static io.ringsim.host.SettingTable.STREAM_THROUGHPUT;
+import static io.ringsim.host.setting.SettingTable.CONSISTENT_RANGE_MOVEMENT;
+import static io.ringsim.host.setting.SettingTable.ENTIRE_INTER_DC_THROUGHPUT;
+import static io.ringsim.host.setting.SettingTable.ENTIRE_THROUGHPUT;
+import static io.ringsim.host.setting.SettingTable.INTER_DC_THROUGHPUT;
+import static io.ringsim.host.setting.SettingTable.RING_DELAY;
+import static io.ringsim.host.setting.SettingTable.STREAM_THROUGHPUT;
 
 import io.ringsim.balance.Topology;
 import io.ringsim.cli.run.PlanRunner;
@@ -20,9 +20,9 @@ import io.ringsim.experiment.Boundary;
 import io.ringsim.file.RequestRates;
 import io.ringsim.file.ScenarioReader;
 import io.ringsim.file.ScenarioWriter;
-import io.ringsim.host.HostSettings.Tuning;
-import io.ringsim.host.Profile;
-import io.ringsim.host.Setting;
+import io.ringsim.host.setting.Profile;
+import io.ringsim.host.setting.Setting;
+import io.ringsim.host.setting.Tuning;
 import io.ringsim.input.BadInputException;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Suggestion;

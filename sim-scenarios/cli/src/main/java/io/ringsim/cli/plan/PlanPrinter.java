@@ -14,7 +14,7 @@ import io.ringsim.data.Amounts;
 import io.ringsim.file.Replications;
 import io.ringsim.history.OperationFacts;
 import io.ringsim.history.RunText;
-import io.ringsim.host.Profile;
+import io.ringsim.host.setting.Profile;
 import io.ringsim.operation.Alter;
 import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.operation.Rebuild;

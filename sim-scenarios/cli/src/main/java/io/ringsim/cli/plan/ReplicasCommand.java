@@ -4,7 +4,7 @@ import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.OutputOptions;
 import io.ringsim.cli.terminal.Printout;
 import io.ringsim.cli.terminal.Shell;
-import io.ringsim.host.Profile;
+import io.ringsim.host.setting.Profile;
 import io.ringsim.input.BadInputException;
 import io.ringsim.plan.LoadedRing;
 import io.ringsim.report.DataTable;

@@ -6,7 +6,7 @@ import io.ringsim.cli.run.PlanRunner;
 import io.ringsim.cli.terminal.ProgressStyle;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.data.Amounts;
-import io.ringsim.host.Profile;
+import io.ringsim.host.setting.Profile;
 import io.ringsim.nodetool.ImportedCluster;
 import io.ringsim.nodetool.ReportedOwnership;
 import io.ringsim.operation.Decommission;

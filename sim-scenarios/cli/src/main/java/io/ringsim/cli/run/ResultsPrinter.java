@@ -12,7 +12,7 @@ import io.ringsim.experiment.ScenarioResult;
 import io.ringsim.experiment.ScenarioResult.Status;
 import io.ringsim.experiment.SuiteResult;
 import io.ringsim.history.RequestCounts;
-import io.ringsim.host.Profile;
+import io.ringsim.host.setting.Profile;
 import io.ringsim.probe.Assertion;
 import io.ringsim.probe.Probe;
 import io.ringsim.report.Answer;

@@ -10,7 +10,7 @@ import io.ringsim.explain.Offender;
 import io.ringsim.history.RunResult;
 import io.ringsim.history.RunResult.ExpectationRun;
 import io.ringsim.history.RunResult.SessionRun;
-import io.ringsim.host.Profile;
+import io.ringsim.host.setting.Profile;
 import io.ringsim.report.Answer;
 import io.ringsim.report.DataTable;
 import io.ringsim.report.LoadTables;

@@ -10,7 +10,7 @@ import io.ringsim.experiment.VariantResult;
 import io.ringsim.file.ScenarioWriter;
 import io.ringsim.history.RunListener;
 import io.ringsim.history.RunResult;
-import io.ringsim.host.Profile;
+import io.ringsim.host.setting.Profile;
 import io.ringsim.report.FolderFiles;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.sweep.Trial;

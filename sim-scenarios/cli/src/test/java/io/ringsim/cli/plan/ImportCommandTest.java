@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringsim.cli.CommandResult;
 import io.ringsim.file.ScenarioReader;
 import io.ringsim.fixtures.Golden;
-import io.ringsim.host.Profile;
+import io.ringsim.host.setting.Profile;
 import io.ringsim.operation.Decommission;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;

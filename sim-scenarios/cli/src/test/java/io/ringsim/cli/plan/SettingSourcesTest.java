@@ -9,11 +9,11 @@ import io.ringsim.file.ScenarioLock;
 import io.ringsim.file.ScenarioReader;
 import io.ringsim.file.ScenarioSchema;
 import io.ringsim.file.ScenarioWriter;
-import io.ringsim.host.HostSettings.Tuning;
-import io.ringsim.host.Profile;
-import io.ringsim.host.Setting;
-import io.ringsim.host.SettingTable;
 import io.ringsim.host.config.HostConfig;
+import io.ringsim.host.setting.Profile;
+import io.ringsim.host.setting.Setting;
+import io.ringsim.host.setting.SettingTable;
+import io.ringsim.host.setting.Tuning;
 import io.ringsim.input.MalformedTextException;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
@@ -37,8 +37,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every entry of the table of settings is read from every source, and reaches the settings of the nodes. */
 class SettingSourcesTest {
-    private static final String ALL = "io.ringsim.host.SettingTable#all";
-    private static final String OF_REAL_NODES = "io.ringsim.host.SettingTable#ofRealNodes";
+    private static final String ALL = "io.ringsim.host.setting.SettingTable#all";
+    private static final String OF_REAL_NODES = "io.ringsim.host.setting.SettingTable#ofRealNodes";
     private static final Tuning DEFAULTS = RingSettings.defaults().tuning();
     private static final String SCENARIO = """
         ringsim: 1

@@ -36,7 +36,7 @@ import javax.net.ssl.SSLContext;
 
 /**
  * The configuration of a host, read from a HOCON file with {@code ringsim.host} and any Akka settings. This module's
- * {@code reference.conf} and {@link io.ringsim.host.SettingTable} list all keys with their defaults.
+ * {@code reference.conf} and {@link io.ringsim.host.setting.SettingTable} list all keys with their defaults.
  *
  * @param name the name of the host
  * @param settings the settings of its nodes

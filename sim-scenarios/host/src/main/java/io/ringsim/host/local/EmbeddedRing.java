@@ -38,8 +38,9 @@ import io.ringsim.host.HostDisks;
 import io.ringsim.host.HostQueries;
 import io.ringsim.host.HostSettings;
 import io.ringsim.host.HostedNode;
-import io.ringsim.host.Profile;
 import io.ringsim.host.RingHost;
+import io.ringsim.host.setting.Profile;
+import io.ringsim.host.setting.Tuning;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Decommission;
@@ -214,7 +215,7 @@ public final class EmbeddedRing implements AutoCloseable {
                 Optional.empty());
     }
 
-    private static HostSettings.Tuning tuning() {
+    private static Tuning tuning() {
         // Small buffers, but Cassandra's segment size, which limits the size of a write.
         var commitLog = CommitLogSettings.simulated()
                 .withSegmentSize(CommitLogSettings.defaults().segmentSize());
@@ -225,7 +226,7 @@ public final class EmbeddedRing implements AutoCloseable {
                 .withRangeRequestTimeout(Duration.ofSeconds(20));
         // Tests truncate their tables all the time, and the disks are usually in memory.
         var noSnapshots = new EngineSettings.AutoSnapshot(Duration.ZERO, 0);
-        return new HostSettings.Tuning(
+        return new Tuning(
                 EngineSettings.simulated()
                         .withCommitLog(commitLog)
                         .withMemory(memory)

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ringsim.host.HostDirectory;
 import io.ringsim.host.HostKeys;
-import io.ringsim.host.HostSettings;
+import io.ringsim.host.setting.Tuning;
 import io.ringsim.input.BadInputException;
 import io.ringsim.input.Problem;
 import io.ringsim.ring.Endpoint;
@@ -174,7 +174,7 @@ class HostConfigTest {
         var changed = read(
                 text.formatted("write-request-timeout = 1m, read-request-timeout = 1m, range-request-timeout = 1m"));
 
-        var defaults = HostSettings.Tuning.defaults().requests();
+        var defaults = Tuning.defaults().requests();
         assertThat(read(text.formatted("")).settings().tuning().requests()).isEqualTo(defaults);
         assertThat(changed.settings().tuning().requests()).isEqualTo(defaults.withTimeout(Duration.ofMinutes(1)));
         assertThatExceptionOfType(BadInputException.class)

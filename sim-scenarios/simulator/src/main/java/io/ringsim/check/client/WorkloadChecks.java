@@ -13,7 +13,7 @@ import io.ringsim.coordinator.PartitionId;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Key;
 import io.ringsim.history.RunHistory;
-import io.ringsim.host.HostSettings.Tuning;
+import io.ringsim.host.setting.Tuning;
 import io.ringsim.operation.Cleanup;
 import io.ringsim.process.RingInspector;
 import io.ringsim.ring.NodeId;

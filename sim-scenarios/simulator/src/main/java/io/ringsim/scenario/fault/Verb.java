@@ -1,7 +1,7 @@
 package io.ringsim.scenario.fault;
 
 import io.ringsim.coordinator.StorageMessage;
-import io.ringsim.host.Profile;
+import io.ringsim.host.setting.Profile;
 import io.ringsim.input.MalformedTextException;
 import io.ringsim.input.Suggestion;
 import io.ringsim.network.WireMessage;

@@ -7,9 +7,9 @@ import static io.ringsim.client.ConsistencyLevel.ONE;
 import static io.ringsim.client.ConsistencyLevel.QUORUM;
 
 import io.ringsim.client.ConsistencyLevel;
-import io.ringsim.host.Profile;
-import io.ringsim.host.Setting;
-import io.ringsim.host.SettingTable;
+import io.ringsim.host.setting.Profile;
+import io.ringsim.host.setting.Setting;
+import io.ringsim.host.setting.SettingTable;
 import io.ringsim.operation.OperationKind;
 import io.ringsim.ring.Improvement;
 import io.ringsim.ring.Location;

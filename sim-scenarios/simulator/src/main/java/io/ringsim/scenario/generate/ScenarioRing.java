@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.TableId;
 import io.ringsim.gossip.simulated.ClusterSettings;
-import io.ringsim.host.Profile;
+import io.ringsim.host.setting.Profile;
 import io.ringsim.input.BadInputException;
 import io.ringsim.network.simulated.LinkQuality;
 import io.ringsim.network.simulated.NetworkSettings;

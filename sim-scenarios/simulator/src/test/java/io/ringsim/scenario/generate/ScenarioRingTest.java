@@ -3,8 +3,8 @@ package io.ringsim.scenario.generate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.file.ScenarioReader;
-import io.ringsim.host.HostSettings;
-import io.ringsim.host.Profile;
+import io.ringsim.host.setting.Profile;
+import io.ringsim.host.setting.Tuning;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.setup.MembershipKind;
@@ -80,7 +80,7 @@ class ScenarioRingTest {
     @Test
     void theDefaultsAreThoseOfAHostAndRetryCorruptFiles() {
         var simulated = RingSettings.defaults();
-        var deployed = HostSettings.Tuning.defaults();
+        var deployed = Tuning.defaults();
 
         assertThat(simulated.membership()).isEqualTo(MembershipKind.CLUSTER);
         assertThat(simulated.streaming()).isEqualTo(deployed.streaming());

@@ -1,18 +1,17 @@
-package io.ringsim.host;
+package io.ringsim.host.setting;
 
-import static io.ringsim.host.SettingType.FLAG;
-import static io.ringsim.host.SettingType.FRACTION;
-import static io.ringsim.host.SettingType.RATE;
-import static io.ringsim.host.SettingType.RATE_OR_SHARED;
-import static io.ringsim.host.SettingType.SYNC_MODE;
-import static io.ringsim.host.SettingType.TIME;
-import static io.ringsim.host.SettingType.TIMEOUT;
-import static io.ringsim.host.SettingType.count;
-import static io.ringsim.host.SettingType.size;
+import static io.ringsim.host.setting.SettingType.FLAG;
+import static io.ringsim.host.setting.SettingType.FRACTION;
+import static io.ringsim.host.setting.SettingType.RATE;
+import static io.ringsim.host.setting.SettingType.RATE_OR_SHARED;
+import static io.ringsim.host.setting.SettingType.SYNC_MODE;
+import static io.ringsim.host.setting.SettingType.TIME;
+import static io.ringsim.host.setting.SettingType.TIMEOUT;
+import static io.ringsim.host.setting.SettingType.count;
+import static io.ringsim.host.setting.SettingType.size;
 
 import io.ringsim.coordinator.ReadRouting;
 import io.ringsim.data.SpeculativeRetry;
-import io.ringsim.host.HostSettings.Tuning;
 import io.ringsim.storage.engine.EngineSettings;
 import io.ringsim.storage.engine.SyncMode;
 import io.ringsim.storage.table.CompactionSettings;
@@ -26,7 +25,6 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import org.apiguardian.api.API;
 
 /**
  * The settings of a node that users can set by key. Scenario files, lock files, the JSON Schema, plans, host
@@ -36,7 +34,6 @@ import org.apiguardian.api.API;
  * finds in the settings of a {@link Profile}. Settings are applied in the order of their declarations.
  * Each also lists its {@link Setting#samples}, so that the {@code chaos} suite tests a new setting from the start.
  */
-@API(status = API.Status.INTERNAL)
 public final class SettingTable {
     private static final List<Setting<?>> ALL = new ArrayList<>();
 

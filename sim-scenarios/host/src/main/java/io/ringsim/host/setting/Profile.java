@@ -1,4 +1,4 @@
-package io.ringsim.host;
+package io.ringsim.host.setting;
 
 import io.ringsim.coordinator.AcknowledgementRule;
 import io.ringsim.coordinator.CoordinatorSettings;
@@ -18,13 +18,11 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /**
  * A named set of rules and default settings: those of a deployed RingSim ring, or those of a Cassandra version. Hosts,
  * scenario files and simulated rings all take their defaults from {@link #RINGSIM}.
  */
-@API(status = API.Status.INTERNAL)
 public enum Profile {
     /** A deployed RingSim ring, and the default. It has the rules of Cassandra 4.1, and every {@link Improvement}. */
     RINGSIM("ringsim"),

@@ -1,20 +1,17 @@
-package io.ringsim.host;
+package io.ringsim.host.setting;
 
 import com.typesafe.config.Config;
-import io.ringsim.host.HostSettings.Tuning;
 import io.ringsim.input.MalformedTextException;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import org.apiguardian.api.API;
 
 /**
  * An entry of the {@link SettingTable}: one value in a node's {@link Tuning}. Immutable.
  *
  * @param <T> the type of the value
  */
-@API(status = API.Status.INTERNAL)
 public final class Setting<T> {
     /** Thrown for a valid value that would have no effect with a profile. */
     public static final class NoEffect extends RuntimeException {
@@ -128,7 +125,7 @@ public final class Setting<T> {
     }
 
     /** Like {@link #read(String, Tuning, Profile)}, for the keys of {@code ringsim.host}. An absent key changes nothing. */
-    Tuning read(Config keys, Tuning tuning, Profile profile) {
+    public Tuning read(Config keys, Tuning tuning, Profile profile) {
         return keys.hasPath(hostKey()) ? checked(type.read(keys, hostKey()), tuning, profile) : tuning;
     }
 

@@ -1,4 +1,4 @@
-package io.ringsim.host;
+package io.ringsim.host.setting;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
