@@ -1,6 +1,8 @@
 package io.ringsim.host;
 
 import akka.actor.typed.ActorSystem;
+import io.ringsim.host.follow.Following;
+import io.ringsim.host.follow.Reconciler;
 import io.ringsim.network.remote.Hosts;
 import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
@@ -54,6 +56,7 @@ final class ClusterObserver {
                                 time, host.filter(withoutLiveNode::contains).isPresent()));
             }
         }
-        return new Reconciler(following, settings, state, down, !withoutNode.isEmpty());
+        var writeTimeout = settings.tuning().requests().writeRequestTimeout();
+        return new Reconciler(following, settings.location(), writeTimeout, state, down, !withoutNode.isEmpty());
     }
 }

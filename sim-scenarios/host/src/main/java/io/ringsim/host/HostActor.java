@@ -36,6 +36,8 @@ import io.ringsim.host.RingHost.State;
 import io.ringsim.host.RingHost.StopNode;
 import io.ringsim.host.RingHost.Watch;
 import io.ringsim.host.cluster.ClusterFormation;
+import io.ringsim.host.follow.Following;
+import io.ringsim.host.follow.RepairSchedule;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.node.NodeSettings;
@@ -208,7 +210,7 @@ final class HostActor extends AbstractBehavior<Command> {
         this.readiness = context.spawn(
                 ReadinessLogger.create(context.getSelf(), settings, disks, supervisor.isPresent(), layer.hosts()),
                 "readiness");
-        this.following = supervisor.flatMap(any -> Following.of(system));
+        this.following = supervisor.flatMap(any -> FollowKeys.read(system));
         this.follower = following.map(rules -> context.spawn(
                 ClusterFollower.create(context.getSelf(), settings.name(), rules.repairs(), observer(rules)),
                 "follower"));
@@ -359,7 +361,8 @@ final class HostActor extends AbstractBehavior<Command> {
         }
         RepairSchedule.of(config.getConfig(HostKeys.ROOT))
                 .ifPresent(schedule -> getContext()
-                        .spawnAnonymous(schedule.repairing(getContext().getSelf(), node)));
+                        .spawnAnonymous(
+                                RepairScheduler.create(schedule, getContext().getSelf(), node)));
     }
 
     /**

@@ -6,6 +6,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.ringsim.data.Amounts;
+import io.ringsim.host.follow.FollowStep;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.Request;

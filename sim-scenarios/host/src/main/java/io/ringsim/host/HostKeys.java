@@ -16,6 +16,8 @@ import io.ringsim.host.HostSettings.DiskWarnings;
 import io.ringsim.host.HostSettings.Joining;
 import io.ringsim.host.HostSettings.RingSettings;
 import io.ringsim.host.cluster.SeedList;
+import io.ringsim.host.follow.Following;
+import io.ringsim.host.follow.RepairSchedule;
 import io.ringsim.host.setting.Profile;
 import io.ringsim.host.setting.Setting;
 import io.ringsim.host.setting.SettingTable;

@@ -18,6 +18,7 @@ import io.ringsim.host.GatewayMessage.Execute;
 import io.ringsim.host.GatewayMessage.HostStatus;
 import io.ringsim.host.GatewayMessage.Reply;
 import io.ringsim.host.RingException.Kind;
+import io.ringsim.host.follow.Following;
 import io.ringsim.network.guard.ThrottledLog;
 import io.ringsim.node.Node;
 import io.ringsim.ring.Keyspace;
@@ -71,7 +72,7 @@ final class LocalCoordinator {
                 system, actor, new CqlClusterInfo(settings.ring().cluster(), any -> Optional.empty()), state);
         this.clock = Clock.of(system);
         this.hasEphemeralVolume =
-                Following.of(system).filter(Following::isEphemeral).isPresent();
+                FollowKeys.read(system).filter(Following::isEphemeral).isPresent();
         this.waitsUntil = clock.now().plus(PEER_TIMEOUT);
     }
 

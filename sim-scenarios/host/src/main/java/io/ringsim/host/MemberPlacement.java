@@ -42,7 +42,7 @@ final class MemberPlacement {
     static Optional<String> refusal(ActorSystem<?> system, HostSettings settings, int members) {
         if (!HostLinks.hasArtery(system) || settings.nodes().size() == 1) {
             return Optional.empty();
-        } else if (Following.of(system).isPresent()) {
+        } else if (FollowKeys.read(system).isPresent()) {
             return Optional.of("follow-cluster needs one node per member; set ringsim.host.nodes = 1");
         }
         return settings.ring().keyspaces().stream()

@@ -7,6 +7,7 @@ import akka.actor.typed.ActorSystem;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
 import io.ringsim.host.RingGateway.ShutdownReached;
+import io.ringsim.host.follow.Reconciler;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import java.time.Duration;
@@ -116,7 +117,7 @@ final class MemberShutdown {
     }
 
     private void handOver(ActorRef<RingHost.Command> supervisor, CompletableFuture<Done> passed) {
-        var following = Following.of(system);
+        var following = FollowKeys.read(system);
         if (following.isEmpty()) {
             passed.complete(Done.getInstance());
         } else if (!isInCluster()) {

@@ -1,10 +1,10 @@
-package io.ringsim.host;
+package io.ringsim.host.follow;
 
 import io.ringsim.client.ConsistencyLevel;
-import io.ringsim.host.FollowStep.Abort;
-import io.ringsim.host.FollowStep.Exit;
-import io.ringsim.host.FollowStep.Operate;
-import io.ringsim.host.FollowStep.Wait;
+import io.ringsim.host.follow.FollowStep.Abort;
+import io.ringsim.host.follow.FollowStep.Exit;
+import io.ringsim.host.follow.FollowStep.Operate;
+import io.ringsim.host.follow.FollowStep.Wait;
 import io.ringsim.metadata.ClusterMetadata;
 import io.ringsim.metadata.RingTopology.Ending;
 import io.ringsim.metadata.RingTopology.NodePlacement;
@@ -15,6 +15,7 @@ import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.Replace;
 import io.ringsim.operation.Request;
 import io.ringsim.operation.StreamRanges;
+import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Proximity;
 import io.ringsim.ring.RingView;
@@ -42,24 +43,27 @@ import java.util.function.Predicate;
  * for an earlier node that has handed over and still runs. The first live node aborts the changes of dead nodes, so a
  * failed decommission blocks no join.
  *
+ * @param location the datacenter and rack of the member's node
+ * @param writeTimeout the timeout of a write request
  * @param down the members and joining nodes of the ring that are down
  * @param hasMemberWithoutNode whether a member of the cluster may store data, and has no node in the ring yet
  */
-record Reconciler(
+public record Reconciler(
         Following following,
-        HostSettings settings,
+        Location location,
+        Duration writeTimeout,
         Node.State state,
         SortedMap<NodeId, Absence> down,
         boolean hasMemberWithoutNode) {
     /** The time for which a node has been down, and whether its host is still a member of the cluster. */
-    record Absence(Duration time, boolean isInCluster) {}
+    public record Absence(Duration time, boolean isInCluster) {}
 
     /**
      * The shutdown of this member.
      *
      * @param completed the steps that have completed since the ring or its live nodes last changed
      */
-    record Shutdown(Duration elapsed, Duration timeout, Set<FollowStep> completed) {
+    public record Shutdown(Duration elapsed, Duration timeout, Set<FollowStep> completed) {
         /** Returns whether the remaining time is needed for the member's own hand-over. */
         boolean isLate() {
             return elapsed.multipliedBy(2).compareTo(timeout) >= 0;
@@ -83,7 +87,7 @@ record Reconciler(
     private static final Duration MARK_UP_TIME = Duration.ofSeconds(3);
 
     /** Returns the next step of a node that has joined the ring, or whose member is shutting down. */
-    FollowStep next(Optional<Shutdown> shutdown, boolean isRepairDue) {
+    public FollowStep next(Optional<Shutdown> shutdown, boolean isRepairDue) {
         FollowStep localStep = new Wait("");
         if (shutdown.isPresent()) {
             localStep = end(shutdown.get());
@@ -95,9 +99,8 @@ record Reconciler(
     }
 
     /** Returns the next step of a new node. It replaces itself if it has lost its directory, else a node that is given up. */
-    FollowStep join(Request configured) {
+    public FollowStep join(Request configured) {
         var view = state.knowledge().view();
-        var location = settings.location();
         if (configured instanceof Replace) {
             return new Operate(configured);
         } else if (state.ring().isMember(self())) {
@@ -134,13 +137,13 @@ record Reconciler(
             return new Wait(
                     state.down() + " are down, and may have the only copy of writes to the former node of this name");
         } else if (canReplace(self())) {
-            return new Operate(new Replace(self(), self(), settings.location()));
+            return new Operate(new Replace(self(), self(), location));
         }
         return isAnotherChanging() ? new Wait(othersChanging() + " change the ring first") : remove(self());
     }
 
     private boolean canReplace(NodeId dead) {
-        return RangeMovement.displacement(state.ring(), state.keyspaces(), dead, settings.location())
+        return RangeMovement.displacement(state.ring(), state.keyspaces(), dead, location)
                 .isEmpty();
     }
 
@@ -162,7 +165,7 @@ record Reconciler(
                 .filter(node -> !down.containsKey(node))
                 .toList();
         return changing.isEmpty()
-                ? new Operate(new Replace(self(), dead, settings.location()))
+                ? new Operate(new Replace(self(), dead, location))
                 : new Wait(changing + " change the ring first");
     }
 
@@ -265,7 +268,7 @@ record Reconciler(
     }
 
     /** Returns what an exit of this member at this moment would put at risk. Empty if the exit is safe. */
-    List<String> risks(Shutdown shutdown) {
+    public List<String> risks(Shutdown shutdown) {
         var risks = new ArrayList<String>();
         boolean isMember = state.record().isMember() && !state.mode().hasLeft();
         if (isMember && following.isEphemeral()) {
@@ -361,7 +364,7 @@ record Reconciler(
     }
 
     /** Returns a warning if nodes have been down for {@code remove-after}, and the ring cannot remove them. */
-    Optional<String> obstacle() {
+    public Optional<String> obstacle() {
         if (!isCaretaker()) {
             return Optional.empty();
         }
@@ -419,7 +422,7 @@ record Reconciler(
 
     /** Returns whether a node has been down for so long that no write in flight has its acknowledgement. */
     private boolean hasSettled(NodeId dead) {
-        var time = settings.tuning().requests().writeRequestTimeout().plus(MARK_UP_TIME);
+        var time = writeTimeout.plus(MARK_UP_TIME);
         return absence(dead).time().compareTo(time) >= 0;
     }
 

@@ -1,4 +1,4 @@
-package io.ringsim.host;
+package io.ringsim.host.follow;
 
 import akka.actor.typed.ActorRef;
 import io.ringsim.metadata.MetadataRequest;
@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A decision of the {@link Reconciler}. Immutable. */
-sealed interface FollowStep {
+public sealed interface FollowStep {
     /** Runs an operation. */
     record Operate(Request request) implements FollowStep {}
 
