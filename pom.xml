@@ -733,7 +733,6 @@
             <exclude>io/ringsim/host/ObservedNode.java</exclude>
             <exclude>io/ringsim/host/Readiness.java</exclude>
             <exclude>io/ringsim/host/SimulatedHostDisks.java</exclude>
-            <exclude>io/ringsim/host/UsersFile.java</exclude>
             <exclude>io/ringsim/node/ClientCommand.java</exclude>
             <exclude>io/ringsim/node/Launch.java</exclude>
             <exclude>io/ringsim/node/MembershipObserver.java</exclude>

@@ -3,7 +3,7 @@ package io.ringsim.server;
 import io.ringsim.cql.server.CqlAccessSettings;
 import io.ringsim.cql.server.Passwords;
 import io.ringsim.cql.server.Permissions;
-import io.ringsim.host.UsersFile;
+import io.ringsim.host.security.UsersFile;
 import io.ringsim.input.Problem;
 import io.ringsim.input.Problems;
 import io.ringsim.input.PropertiesText;

@@ -18,6 +18,7 @@ import io.ringsim.host.HostSettings.RingSettings;
 import io.ringsim.host.cluster.SeedList;
 import io.ringsim.host.follow.Following;
 import io.ringsim.host.follow.RepairSchedule;
+import io.ringsim.host.security.UsersFile;
 import io.ringsim.host.setting.Profile;
 import io.ringsim.host.setting.Setting;
 import io.ringsim.host.setting.SettingTable;

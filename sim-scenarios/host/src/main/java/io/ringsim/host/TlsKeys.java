@@ -1,6 +1,7 @@
 package io.ringsim.host;
 
 import io.ringsim.cql.server.CqlAccessSettings;
+import io.ringsim.host.security.RenewingTls;
 import io.ringsim.streaming.channel.Tls;
 import java.io.IOException;
 import java.nio.file.Path;

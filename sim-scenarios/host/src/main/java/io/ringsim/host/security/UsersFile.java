@@ -1,4 +1,4 @@
-package io.ringsim.host;
+package io.ringsim.host.security;
 
 import io.ringsim.cql.ddl.PasswordHashes;
 import io.ringsim.cql.server.Passwords;
@@ -9,13 +9,11 @@ import io.ringsim.input.PropertiesText;
 import java.nio.file.Path;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import org.apiguardian.api.API;
 
 /**
  * Reads the users who may log in. The format is that of Cassandra 0.6's {@code passwd.properties}: one
  * {@code user=password} per line. A password may be given as its bcrypt hash.
  */
-@API(status = API.Status.INTERNAL)
 public final class UsersFile {
     private static final Pattern DIGEST = Pattern.compile("[0-9A-Fa-f]{32}");
 

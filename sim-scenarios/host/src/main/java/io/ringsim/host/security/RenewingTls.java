@@ -1,4 +1,4 @@
-package io.ringsim.host;
+package io.ringsim.host.security;
 
 import io.ringsim.input.BadInputException;
 import io.ringsim.input.Source;
@@ -20,7 +20,6 @@ import javax.net.ssl.SSLServerSocketFactory;
 import javax.net.ssl.SSLSessionContext;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
-import org.apiguardian.api.API;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,17 +28,16 @@ import org.slf4j.LoggerFactory;
  * context is replaced, with its session cache, so a peer that is no longer trusted cannot resume a session. Thread-safe.
  */
 @RealWorld("reads keys from real files")
-@API(status = API.Status.INTERNAL)
 public final class RenewingTls extends SSLContextSpi {
     private static final Logger LOG = LoggerFactory.getLogger(RenewingTls.class);
 
     /** Creates a context from the present content of the files. */
-    interface Loader {
+    public interface Loader {
         Loaded load() throws IOException;
     }
 
     /** A context, and the time at which the first certificate of its own chain expires; empty for a shared secret. */
-    record Loaded(SSLContext context, Optional<Instant> expiry) {}
+    public record Loaded(SSLContext context, Optional<Instant> expiry) {}
 
     private static final class Context extends SSLContext {
         private final RenewingTls renewing;
@@ -73,7 +71,7 @@ public final class RenewingTls extends SSLContextSpi {
      * @param section the name of the settings, for the log
      * @throws IOException if the files are unusable now
      */
-    static SSLContext of(String section, List<Path> files, Loader loader) throws IOException {
+    public static SSLContext of(String section, List<Path> files, Loader loader) throws IOException {
         var renewing = new RenewingTls(section, files, loader);
         return new Context(renewing, renewing.loaded.context());
     }
