@@ -731,6 +731,7 @@
             <exclude>io/ringsim/host/LiveRing.java</exclude>
             <exclude>io/ringsim/host/NodeHooks.java</exclude>
             <exclude>io/ringsim/host/ObservedNode.java</exclude>
+            <exclude>io/ringsim/host/PersistenceTable.java</exclude>
             <exclude>io/ringsim/host/Readiness.java</exclude>
             <exclude>io/ringsim/host/SimulatedHostDisks.java</exclude>
             <exclude>io/ringsim/node/ClientCommand.java</exclude>

@@ -9,22 +9,20 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValue;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.cql.type.CqlName;
-import io.ringsim.data.Bytes;
 import io.ringsim.data.TableId;
 import io.ringsim.input.Suggestion;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NetworkTopologyStrategy;
-import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import scala.concurrent.Future;
 import scala.concurrent.Promise;
@@ -33,8 +31,12 @@ import scala.concurrent.Promise;
  * The table of one persistence plugin, which exists before the ring is ready. Every statement must be idempotent, because it is
  * repeated if its coordinator is lost. A statement names the table as {@code $table}. Thread-safe.
  */
-final class PersistenceTable {
-    static final String ROOT = "ringsim.persistence";
+@API(status = API.Status.INTERNAL)
+public final class PersistenceTable {
+    public static final String ROOT = "ringsim.persistence";
+
+    /** The default number of rows in a page. */
+    public static final int PAGE_SIZE = Ring.PAGE_SIZE;
 
     /** The bytes of a write that are kept free for its keys and timestamps. */
     private static final int OVERHEAD_BYTES = 32 << 10;
@@ -50,7 +52,7 @@ final class PersistenceTable {
             "query");
 
     /** The plugins that have a table. An application without Akka Persistence loads this type too. */
-    enum Plugin {
+    public enum Plugin {
         JOURNAL(
                 "journal",
                 "events",
@@ -107,7 +109,7 @@ final class PersistenceTable {
     private final long bytesMax;
 
     /** Starts this member's host, unless the application does that. Declares the table, because code may have named the plugin. */
-    PersistenceTable(ExtendedActorSystem classic, Plugin plugin) {
+    public PersistenceTable(ExtendedActorSystem classic, Plugin plugin) {
         var config = classic.settings().config();
         check(config);
         this.system = Adapter.toTyped(classic);
@@ -159,7 +161,7 @@ final class PersistenceTable {
     }
 
     /** Executes a statement. Rejects an oversized write in the application's terms; the ring's own error names a mutation. */
-    CompletionStage<List<CqlRow>> execute(String cql, ConsistencyLevel level, @Nullable Object... values) {
+    public CompletionStage<List<CqlRow>> execute(String cql, ConsistencyLevel level, @Nullable Object... values) {
         long bytes = 0;
         for (var value : values) {
             bytes += value instanceof byte[] blob ? blob.length : 0;
@@ -167,7 +169,7 @@ final class PersistenceTable {
         if (bytes > bytesMax) {
             var problem = "one write of " + id.table() + " has " + bytes + " bytes, but the limit is " + bytesMax
                     + "; persist less at once, or keep large values outside the entity";
-            return CompletableFuture.failedFuture(new RingException(RingException.Kind.INVALID, problem));
+            return CompletableFuture.failedFuture(invalidWrite(problem));
         }
         return ring.tables()
                 .ensure(id.toString())
@@ -175,16 +177,16 @@ final class PersistenceTable {
     }
 
     /** Executes a conditional write, and returns the row with its result. */
-    CompletionStage<CqlRow> writeIf(String cql, @Nullable Object... values) {
+    public CompletionStage<CqlRow> writeIf(String cql, @Nullable Object... values) {
         return execute(cql, ConsistencyLevel.QUORUM, values).thenApply(rows -> rows.get(0));
     }
 
-    static boolean isApplied(CqlRow result) {
+    public static boolean isApplied(CqlRow result) {
         return value(result, "[applied]", Boolean.class);
     }
 
     /** Returns the rows of a query at QUORUM. */
-    Source<CqlRow, NotUsed> select(String cql, int pageSize, Object... values) {
+    public Source<CqlRow, NotUsed> select(String cql, int pageSize, Object... values) {
         var call = GatewayMessage.Call.of(named(cql), true);
         var paged = ring.statement(call, ConsistencyLevel.QUORUM, pageSize, values);
         var single = ring.statement(call, ConsistencyLevel.QUORUM, 1, values);
@@ -206,31 +208,25 @@ final class PersistenceTable {
     }
 
     /** Returns a number of the row, or 0 if the row lacks it. */
-    static long number(CqlRow row, String column) {
+    public static long number(CqlRow row, String column) {
         return row.columns().contains(column) ? Objects.requireNonNullElse(row.get(column, Long.class), 0L) : 0;
     }
 
-    byte[] serialize(Object object) {
+    public byte[] serialize(Object object) {
         return Codec.serialize(system, object);
     }
 
-    /** Returns the {@linkplain Payload objects} in a column, or none if the column is null. */
-    List<Object> deserialize(CqlRow row, String column) {
-        var blob = row.get(column, ByteBuffer.class);
-        return blob == null
-                ? List.of()
-                : Payload.unpack(Bytes.read(blob, blob.remaining()).toArray()).stream()
-                        .map(serialized -> Codec.deserialize(system, serialized))
-                        .toList();
+    public Object deserialize(byte[] serialized) {
+        return Codec.deserialize(system, serialized);
     }
 
-    /** Returns the only object in a column, or empty if the column is null. */
-    Optional<Object> deserializeOne(CqlRow row, String column) {
-        return deserialize(row, column).stream().findFirst();
+    /** Returns the exception for a write that cannot succeed if it is repeated. */
+    public static RingException invalidWrite(String problem) {
+        return new RingException(RingException.Kind.INVALID, problem);
     }
 
     /** Converts a stage for Akka, which should log and match the cause of a {@link CompletionException}. */
-    static <T> Future<T> toScala(CompletionStage<T> stage) {
+    public static <T> Future<T> toScala(CompletionStage<T> stage) {
         var promise = Promise.<T>apply();
         stage.whenComplete((value, failure) -> {
             if (failure == null) {
@@ -245,7 +241,7 @@ final class PersistenceTable {
         return promise.future();
     }
 
-    static Future<Void> ignoringResult(CompletionStage<?> stage) {
+    public static Future<Void> ignoringResult(CompletionStage<?> stage) {
         return toScala(stage.thenAccept(result -> {}));
     }
 }

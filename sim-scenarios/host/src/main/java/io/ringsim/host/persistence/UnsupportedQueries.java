@@ -1,4 +1,4 @@
-package io.ringsim.host;
+package io.ringsim.host.persistence;
 
 import akka.persistence.Persistence;
 import java.lang.reflect.InvocationHandler;

@@ -1,4 +1,4 @@
-package io.ringsim.host;
+package io.ringsim.host.persistence;
 
 import akka.Done;
 import akka.actor.ExtendedActorSystem;
@@ -9,6 +9,8 @@ import akka.persistence.state.javadsl.DurableStateUpdateStore;
 import akka.persistence.state.javadsl.GetObjectResult;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.cql.server.TimestampGenerator;
+import io.ringsim.host.CqlRow;
+import io.ringsim.host.PersistenceTable;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -76,8 +78,7 @@ final class RingStateStore implements DurableStateStoreProvider {
         return read(id).thenApply(stored -> {
             if (stored.filter(row -> writeId.equals(row.get("write_id", UUID.class)))
                     .isEmpty()) {
-                throw new RingException(
-                        RingException.Kind.INVALID,
+                throw PersistenceTable.invalidWrite(
                         "cannot write the revision " + revision + " of " + id + ", which has the revision "
                                 + stored.map(row -> PersistenceTable.number(row, "revision"))
                                         .orElse(0L) + "; this incarnation must restart and recover");
@@ -90,7 +91,7 @@ final class RingStateStore implements DurableStateStoreProvider {
         @Override
         public CompletionStage<GetObjectResult<Object>> getObject(String id) {
             return read(id).thenApply(stored -> new GetObjectResult<>(
-                    stored.flatMap(row -> table.deserializeOne(row, "state")),
+                    stored.flatMap(row -> Payload.readOne(table, row, "state")),
                     stored.map(row -> PersistenceTable.number(row, "revision")).orElse(0L)));
         }
 

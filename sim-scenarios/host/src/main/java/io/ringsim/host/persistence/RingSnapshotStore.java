@@ -1,4 +1,4 @@
-package io.ringsim.host;
+package io.ringsim.host.persistence;
 
 import static io.ringsim.host.PersistenceTable.number;
 
@@ -13,6 +13,8 @@ import akka.stream.Materializer;
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
 import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.host.CqlRow;
+import io.ringsim.host.PersistenceTable;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import scala.concurrent.Future;
@@ -35,8 +37,8 @@ final class RingSnapshotStore extends SnapshotStore {
                         id,
                         number(row, "sequence_nr"),
                         number(row, "saved_at"),
-                        OptionConverters.toScala(table.deserializeOne(row, "metadata"))),
-                ((Snapshot) table.deserializeOne(row, "snapshot").orElseThrow()).data()))));
+                        OptionConverters.toScala(Payload.readOne(table, row, "metadata"))),
+                ((Snapshot) Payload.readOne(table, row, "snapshot").orElseThrow()).data()))));
     }
 
     /** Returns the matching snapshots, latest first. Each is a page, because it may be large. */

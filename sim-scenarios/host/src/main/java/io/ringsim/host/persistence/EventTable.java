@@ -1,4 +1,4 @@
-package io.ringsim.host;
+package io.ringsim.host.persistence;
 
 import akka.Done;
 import akka.NotUsed;
@@ -7,6 +7,8 @@ import akka.persistence.PersistentRepr;
 import akka.persistence.journal.Tagged;
 import akka.stream.javadsl.Source;
 import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.host.CqlRow;
+import io.ringsim.host.PersistenceTable;
 import io.ringsim.runtime.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -98,8 +100,7 @@ final class EventTable {
                         lastRow)
                 .thenApply(rows -> {
                     if (rows.isEmpty() || !event.writerUuid().equals(rows.get(0).get("writer", String.class))) {
-                        throw new RingException(
-                                RingException.Kind.INVALID,
+                        throw PersistenceTable.invalidWrite(
                                 "another incarnation of " + event.persistenceId() + " has used the sequence number "
                                         + event.sequenceNr() + "; this one must restart and recover");
                     }
@@ -124,7 +125,7 @@ final class EventTable {
         }
         return table.select(
                         "SELECT sequence_nr, deleted_to, event FROM $table WHERE persistence_id = ? AND sequence_nr >= ?",
-                        Ring.PAGE_SIZE,
+                        PersistenceTable.PAGE_SIZE,
                         id,
                         from)
                 .takeWhile(row -> PersistenceTable.number(row, "sequence_nr") < to, true)
@@ -132,7 +133,7 @@ final class EventTable {
     }
 
     private List<PersistentRepr> events(CqlRow row, long from, long to) {
-        return table.deserialize(row, "event").stream()
+        return Payload.read(table, row, "event").stream()
                 .map(PersistentRepr.class::cast)
                 .filter(event -> from <= event.sequenceNr() && event.sequenceNr() <= to)
                 .toList();

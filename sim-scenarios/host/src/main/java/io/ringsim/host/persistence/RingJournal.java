@@ -1,4 +1,4 @@
-package io.ringsim.host;
+package io.ringsim.host.persistence;
 
 import akka.Done;
 import akka.actor.ExtendedActorSystem;
@@ -7,6 +7,7 @@ import akka.persistence.PersistentRepr;
 import akka.persistence.journal.japi.AsyncWriteJournal;
 import akka.stream.Materializer;
 import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.host.PersistenceTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,15 @@
-package io.ringsim.host;
+package io.ringsim.host.persistence;
 
+import io.ringsim.data.Bytes;
+import io.ringsim.host.Codec;
+import io.ringsim.host.CqlRow;
+import io.ringsim.host.PersistenceTable;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 
 /**
@@ -47,8 +52,23 @@ final class Payload {
         return blob.array();
     }
 
+    /** Returns the objects in a column, or none if the column is null. */
+    static List<Object> read(PersistenceTable table, CqlRow row, String column) {
+        var blob = row.get(column, ByteBuffer.class);
+        return blob == null
+                ? List.of()
+                : unpack(Bytes.read(blob, blob.remaining()).toArray()).stream()
+                        .map(table::deserialize)
+                        .toList();
+    }
+
+    /** Returns the only object in a column, or empty if the column is null. */
+    static Optional<Object> readOne(PersistenceTable table, CqlRow row, String column) {
+        return read(table, row, column).stream().findFirst();
+    }
+
     /** Returns the serialized objects of a blob, without their tags. */
-    static List<byte[]> unpack(byte[] bytes) {
+    private static List<byte[]> unpack(byte[] bytes) {
         var blob = ByteBuffer.wrap(bytes);
         if (bytes.length < Long.BYTES || blob.getLong() != LIST) {
             return List.of(bytes);

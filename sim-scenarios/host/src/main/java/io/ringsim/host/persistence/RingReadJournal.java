@@ -1,4 +1,4 @@
-package io.ringsim.host;
+package io.ringsim.host.persistence;
 
 import akka.NotUsed;
 import akka.actor.ExtendedActorSystem;
@@ -16,6 +16,7 @@ import akka.persistence.query.javadsl.ReadJournal;
 import akka.stream.javadsl.Source;
 import com.typesafe.config.Config;
 import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.host.PersistenceTable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
