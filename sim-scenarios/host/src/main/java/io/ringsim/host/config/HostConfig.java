@@ -11,8 +11,8 @@ import io.ringsim.gossip.cluster.ClusterLayer;
 import io.ringsim.host.DataDirectories;
 import io.ringsim.host.HostKeys;
 import io.ringsim.host.HostSettings;
-import io.ringsim.host.RenewingTls;
 import io.ringsim.host.cluster.HandshakeSerializer;
+import io.ringsim.host.security.RenewingTls;
 import io.ringsim.input.BadInputException;
 import io.ringsim.input.Problem;
 import io.ringsim.input.Problems;
@@ -36,7 +36,7 @@ import javax.net.ssl.SSLContext;
 
 /**
  * The configuration of a host, read from a HOCON file with {@code ringsim.host} and any Akka settings. This module's
- * {@code reference.conf} and {@link io.ringsim.host.SettingTable} list all keys with their defaults.
+ * {@code reference.conf} and {@link io.ringsim.host.setting.SettingTable} list all keys with their defaults.
  *
  * @param name the name of the host
  * @param settings the settings of its nodes
