@@ -102,6 +102,7 @@
     <jline.version>3.30.6</jline.version>
     <commons-math.version>3.6.1</commons-math.version>
     <picocli.version>4.7.7</picocli.version>
+    <pmd.version>7.29.0</pmd.version>
     <prometheus.version>1.10.0</prometheus.version>
     <rocksdb.version>9.8.4</rocksdb.version>
     <uplot.version>1.6.30</uplot.version>
@@ -977,6 +978,18 @@
               <skipPmdError>false</skipPmdError>
               <linkXRef>false</linkXRef>
             </configuration>
+            <dependencies>
+              <dependency>
+                <groupId>net.sourceforge.pmd</groupId>
+                <artifactId>pmd-core</artifactId>
+                <version>${pmd.version}</version>
+              </dependency>
+              <dependency>
+                <groupId>net.sourceforge.pmd</groupId>
+                <artifactId>pmd-java</artifactId>
+                <version>${pmd.version}</version>
+              </dependency>
+            </dependencies>
             <executions>
               <execution>
                 <id>readability</id>
