@@ -1,5 +1,6 @@
 package io.ringsim.cli.host;
 
+import com.typesafe.config.ConfigValueFactory;
 import io.ringsim.cli.run.SweepWorkers;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Interrupt;
@@ -167,7 +168,7 @@ public final class NodeCommand implements Callable<Integer> {
                         Amounts.duration(parsing));
         try (var interrupt = Interrupt.watch(SHUTDOWN_TIMEOUT)) {
             for (boolean isFirst = true; ; isFirst = false) {
-                var reason = run(read, interrupt, isFirst);
+                var reason = run(withoutShutdownHooks(read), interrupt, isFirst);
                 if (reason == HostProcess.TerminationReason.FAILED) {
                     shell.printErr(read.name() + " has terminated unexpectedly; the cause is in the log above");
                     return ExitCode.BUG;
@@ -179,6 +180,15 @@ public final class NodeCommand implements Callable<Integer> {
         } catch (IOException failed) {
             throw new UncheckedIOException(failed.getMessage(), failed);
         }
+    }
+
+    /**
+     * Turns off Akka's JVM shutdown hooks, because {@link Interrupt} stops the host on a signal. They would also delay the exit
+     * after {@link HostProcess} has stopped waiting for Akka's connections, and then log a timeout.
+     */
+    private static HostConfig withoutShutdownHooks(HostConfig config) {
+        var akka = config.akka().withValue("akka.jvm-shutdown-hooks", ConfigValueFactory.fromAnyRef(false));
+        return new HostConfig(config.name(), config.settings(), config.admin(), akka, config.warnings());
     }
 
     private static void checkPorts(HostConfig config) {
