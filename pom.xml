@@ -720,21 +720,13 @@
           <failOnWarnings>true</failOnWarnings>
           <!-- The internal types of the API packages. -->
           <sourceFileExcludes>
-            <exclude>io/ringsim/host/CqlHooks.java</exclude>
-            <exclude>io/ringsim/host/DataDirectories.java</exclude>
-            <exclude>io/ringsim/host/DataFormat.java</exclude>
-            <exclude>io/ringsim/host/DirectoryIdentities.java</exclude>
-            <exclude>io/ringsim/host/HostDirectory.java</exclude>
-            <exclude>io/ringsim/host/HostDisks.java</exclude>
             <exclude>io/ringsim/host/HostKeys.java</exclude>
-            <exclude>io/ringsim/host/HostMetrics.java</exclude>
             <exclude>io/ringsim/host/HostParts.java</exclude>
             <exclude>io/ringsim/host/LiveRing.java</exclude>
             <exclude>io/ringsim/host/NodeHooks.java</exclude>
             <exclude>io/ringsim/host/ObservedNode.java</exclude>
             <exclude>io/ringsim/host/PersistenceTable.java</exclude>
             <exclude>io/ringsim/host/Readiness.java</exclude>
-            <exclude>io/ringsim/host/SimulatedHostDisks.java</exclude>
             <exclude>io/ringsim/node/ClientCommand.java</exclude>
             <exclude>io/ringsim/node/Launch.java</exclude>
             <exclude>io/ringsim/node/MembershipObserver.java</exclude>
@@ -764,32 +756,46 @@
             <exclude>io/ringsim/ring/SimpleStrategy.java</exclude>
             <exclude>io/ringsim/ring/Status.java</exclude>
             <exclude>io/ringsim/ring/TopologyRules.java</exclude>
-            <exclude>io/ringsim/runtime/*Hooks.java</exclude>
+            <exclude>io/ringsim/runtime/AwaitBlockContext.java</exclude>
             <exclude>io/ringsim/runtime/BlockingCode.java</exclude>
             <exclude>io/ringsim/runtime/BusyTime.java</exclude>
+            <exclude>io/ringsim/runtime/CallbackCheck.java</exclude>
             <exclude>io/ringsim/runtime/DurationText.java</exclude>
             <exclude>io/ringsim/runtime/EventQueue.java</exclude>
             <exclude>io/ringsim/runtime/FaultChoices.java</exclude>
+            <exclude>io/ringsim/runtime/HeldLocks.java</exclude>
+            <exclude>io/ringsim/runtime/JournalDatabase.java</exclude>
+            <exclude>io/ringsim/runtime/MessageObserver.java</exclude>
+            <exclude>io/ringsim/runtime/Monitors.java</exclude>
+            <exclude>io/ringsim/runtime/Probes.java</exclude>
+            <exclude>io/ringsim/runtime/Processes.java</exclude>
             <exclude>io/ringsim/runtime/RealTime.java</exclude>
+            <exclude>io/ringsim/runtime/RecordedRemoting.java</exclude>
+            <exclude>io/ringsim/runtime/RecordedStreams.java</exclude>
             <exclude>io/ringsim/runtime/SeedRun.java</exclude>
             <exclude>io/ringsim/runtime/Stages.java</exclude>
+            <exclude>io/ringsim/runtime/StartedThreads.java</exclude>
+            <exclude>io/ringsim/runtime/StaticInitializers.java</exclude>
+            <exclude>io/ringsim/runtime/StaticWork.java</exclude>
+            <exclude>io/ringsim/runtime/StoredValue.java</exclude>
             <exclude>io/ringsim/runtime/Sublists.java</exclude>
             <exclude>io/ringsim/runtime/Sweep.java</exclude>
             <exclude>io/ringsim/runtime/SweepCoverage.java</exclude>
+            <exclude>io/ringsim/runtime/TaskThread.java</exclude>
+            <exclude>io/ringsim/runtime/TaskThreads.java</exclude>
             <exclude>io/ringsim/runtime/TestIdentity.java</exclude>
+            <exclude>io/ringsim/runtime/Turn.java</exclude>
+            <exclude>io/ringsim/runtime/VirtualActorCell.java</exclude>
             <exclude>io/ringsim/runtime/VirtualClock.java</exclude>
             <exclude>io/ringsim/runtime/VirtualDevice.java</exclude>
-            <exclude>io/ringsim/runtime/WorldActorSystem.java</exclude>
-            <exclude>io/ringsim/runtime/WorldBarrier.java</exclude>
-            <exclude>io/ringsim/runtime/WorldCompletionService.java</exclude>
-            <exclude>io/ringsim/runtime/WorldForkJoinPool.java</exclude>
-            <exclude>io/ringsim/runtime/WorldPublisher.java</exclude>
-            <exclude>io/ringsim/runtime/WorldRandom.java</exclude>
-            <exclude>io/ringsim/runtime/WorldScheduledPool.java</exclude>
-            <exclude>io/ringsim/runtime/WorldSecureRandom.java</exclude>
-            <exclude>io/ringsim/runtime/WorldSynchronousQueue.java</exclude>
-            <exclude>io/ringsim/runtime/WorldThreadPool.java</exclude>
-            <exclude>io/ringsim/runtime/WorldTimer.java</exclude>
+            <exclude>io/ringsim/runtime/VirtualDispatcher.java</exclude>
+            <exclude>io/ringsim/runtime/VirtualLocalRef.java</exclude>
+            <exclude>io/ringsim/runtime/VirtualProcess.java</exclude>
+            <exclude>io/ringsim/runtime/VirtualScheduler.java</exclude>
+            <exclude>io/ringsim/runtime/VirtualSelectionHandler.java</exclude>
+            <exclude>io/ringsim/runtime/WaitSet.java</exclude>
+            <exclude>io/ringsim/runtime/World.java</exclude>
+            <exclude>io/ringsim/runtime/WorldConfig.java</exclude>
             <exclude>io/ringsim/runtime/junit/AgentLoader.java</exclude>
             <exclude>io/ringsim/runtime/junit/SeededTests.java</exclude>
             <exclude>io/ringsim/runtime/junit/Seeds.java</exclude>

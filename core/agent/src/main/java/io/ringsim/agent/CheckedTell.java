@@ -26,7 +26,7 @@ final class CheckedTell extends MethodVisitor {
         super.visitVarInsn(Opcodes.ALOAD, 0);
         super.visitMethodInsn(
                 Opcodes.INVOKESTATIC,
-                TypeNames.RUNTIME + "ForeignSystemHooks",
+                TypeNames.HOOKS + "ForeignSystemHooks",
                 "tell",
                 "(Lakka/actor/ActorRefWithCell;)V",
                 false);

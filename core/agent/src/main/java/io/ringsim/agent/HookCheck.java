@@ -39,7 +39,7 @@ final class HookCheck implements ClassFileTransformer {
             @Nullable Class<?> redefined,
             @Nullable ProtectionDomain domain,
             byte[] bytes) {
-        if (loader != null && (TypeNames.RUNTIME + "AkkaVersion").equals(className)) {
+        if (loader != null && (TypeNames.RUNTIME + "library/AkkaVersion").equals(className)) {
             try {
                 System.setProperty(MISMATCHES, String.join(", ", mismatches(loader)));
             } catch (IOException | RuntimeException unreadable) { // the JVM would ignore it

@@ -91,7 +91,7 @@ final class RecordedMethods extends ClassVisitor {
                 rule.slots.forEach(slot -> next.visitVarInsn(Opcodes.ALOAD, slot));
                 var descriptor = "(" + "Ljava/lang/Object;".repeat(rule.slots.size()) + ")V";
                 next.visitMethodInsn(
-                        Opcodes.INVOKESTATIC, TypeNames.RUNTIME + "RecorderHooks", rule.hook, descriptor, false);
+                        Opcodes.INVOKESTATIC, TypeNames.HOOKS + "RecorderHooks", rule.hook, descriptor, false);
             }
         };
     }

@@ -4,8 +4,8 @@ import static io.ringsim.agent.TypeNames.COMPLETABLE_FUTURE;
 import static io.ringsim.agent.TypeNames.COMPLETION_STAGE;
 import static io.ringsim.agent.TypeNames.COUNTER_HOOKS;
 import static io.ringsim.agent.TypeNames.EXECUTOR;
+import static io.ringsim.agent.TypeNames.HOOKS;
 import static io.ringsim.agent.TypeNames.RANDOM_HOOKS;
-import static io.ringsim.agent.TypeNames.RUNTIME;
 import static io.ringsim.agent.TypeNames.SOCKET_HOOKS;
 import static io.ringsim.agent.TypeNames.THREAD_HOOKS;
 import static io.ringsim.agent.TypeNames.TIME_HOOKS;
@@ -196,17 +196,17 @@ public final class Rules {
     /** Returns the simulation-aware subclass to instantiate in place of {@code type}, or null if there is none. */
     static @Nullable String replacement(String type) {
         return switch (type) {
-            case "akka/actor/ActorSystemImpl" -> RUNTIME + "WorldActorSystem";
-            case "java/util/Timer" -> RUNTIME + "WorldTimer";
-            case "java/util/concurrent/ThreadPoolExecutor" -> RUNTIME + "WorldThreadPool";
-            case "java/util/concurrent/ScheduledThreadPoolExecutor" -> RUNTIME + "WorldScheduledPool";
-            case "java/util/concurrent/ForkJoinPool" -> RUNTIME + "WorldForkJoinPool";
-            case "java/util/concurrent/ExecutorCompletionService" -> RUNTIME + "WorldCompletionService";
-            case "java/util/concurrent/SubmissionPublisher" -> RUNTIME + "WorldPublisher";
-            case "java/util/concurrent/SynchronousQueue" -> RUNTIME + "WorldSynchronousQueue";
-            case "java/util/concurrent/CyclicBarrier" -> RUNTIME + "WorldBarrier";
-            case "java/util/Random" -> RUNTIME + "WorldRandom";
-            case "java/security/SecureRandom" -> RUNTIME + "WorldSecureRandom";
+            case "akka/actor/ActorSystemImpl" -> HOOKS + "WorldActorSystem";
+            case "java/util/Timer" -> HOOKS + "WorldTimer";
+            case "java/util/concurrent/ThreadPoolExecutor" -> HOOKS + "WorldThreadPool";
+            case "java/util/concurrent/ScheduledThreadPoolExecutor" -> HOOKS + "WorldScheduledPool";
+            case "java/util/concurrent/ForkJoinPool" -> HOOKS + "WorldForkJoinPool";
+            case "java/util/concurrent/ExecutorCompletionService" -> HOOKS + "WorldCompletionService";
+            case "java/util/concurrent/SubmissionPublisher" -> HOOKS + "WorldPublisher";
+            case "java/util/concurrent/SynchronousQueue" -> HOOKS + "WorldSynchronousQueue";
+            case "java/util/concurrent/CyclicBarrier" -> HOOKS + "WorldBarrier";
+            case "java/util/Random" -> HOOKS + "WorldRandom";
+            case "java/security/SecureRandom" -> HOOKS + "WorldSecureRandom";
             default -> null;
         };
     }

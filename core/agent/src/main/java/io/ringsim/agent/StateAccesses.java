@@ -220,7 +220,7 @@ final class StateAccesses extends ClassVisitor {
 
         private void hook(String name, String parameters) {
             super.visitMethodInsn(
-                    Opcodes.INVOKESTATIC, TypeNames.RUNTIME + "StateHooks", name, "(" + parameters + ")V", false);
+                    Opcodes.INVOKESTATIC, TypeNames.HOOKS + "StateHooks", name, "(" + parameters + ")V", false);
         }
 
         private void save(Type... operands) {

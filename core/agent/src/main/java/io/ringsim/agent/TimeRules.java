@@ -26,7 +26,7 @@ final class TimeRules {
                     new String[] {"Executable;" + message + ")V", "ThrowingSupplier;" + message + ")Ljava/lang/Object;"
                     }) {
                 calls.statics(
-                        TypeNames.RUNTIME + "JunitHooks",
+                        TypeNames.HOOKS + "JunitHooks",
                         api + "Assertions",
                         "assertTimeoutPreemptively",
                         "(Ljava/time/Duration;L" + api + "function/" + rest);

@@ -22,17 +22,18 @@ import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.network.MemoryBudget;
 import io.ringsim.network.Network;
 import io.ringsim.operation.Alter;
-import io.ringsim.operation.BootstrapTokenService;
 import io.ringsim.operation.Decommission;
-import io.ringsim.operation.LoggedChange;
 import io.ringsim.operation.Operation;
-import io.ringsim.operation.OperationContext;
 import io.ringsim.operation.OperationKind;
 import io.ringsim.operation.OperationPreconditions;
-import io.ringsim.operation.Removals;
-import io.ringsim.operation.Repairs;
 import io.ringsim.operation.Request;
 import io.ringsim.operation.RingKnowledge;
+import io.ringsim.operation.dispatch.OperationSteps;
+import io.ringsim.operation.service.BootstrapTokenService;
+import io.ringsim.operation.service.Removals;
+import io.ringsim.operation.service.Repairs;
+import io.ringsim.operation.step.ChangeProgress;
+import io.ringsim.operation.step.OperationContext;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
@@ -284,7 +285,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
     private final Optional<ActorRef<BootstrapTokenService.Command>> bootstrapTokens;
 
     private @Nullable ActorRef<Removals.Command> removals;
-    private final AtomicReference<LoggedChange.@Nullable Progress> progress = new AtomicReference<>();
+    private final AtomicReference<@Nullable ChangeProgress> progress = new AtomicReference<>();
     private int plans;
     private @Nullable ActorRef<LoadBroadcast.Command> loadBroadcast;
 
@@ -686,7 +687,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
                 getContext().messageAdapter(Handoff.class, HandOff::new),
                 progress,
                 owner);
-        var steps = context.failingOnException(request.steps(context, localState.knowledge()));
+        var steps = context.failingOnException(OperationSteps.create(context, request, localState.knowledge()));
         if (isConcurrent) {
             getContext().spawnAnonymous(steps);
         } else {

@@ -1,8 +1,5 @@
 package io.ringsim.operation;
 
-import akka.actor.typed.Behavior;
-import io.ringsim.metadata.MetadataRequest;
-import io.ringsim.operation.Operation.Completed;
 import io.ringsim.operation.RequestForm.Arguments;
 import io.ringsim.operation.RequestForm.Field;
 import io.ringsim.operation.RequestForm.Kind;
@@ -18,7 +15,6 @@ import io.ringsim.ring.movement.Refusal;
 import io.ringsim.ring.movement.SourceChoice;
 import io.ringsim.schema.KeyspaceDefinition;
 import io.ringsim.schema.Schema;
-import io.ringsim.schema.SchemaOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -172,7 +168,9 @@ public record Alter(NodeId node, Optional<String> keyspace, int replicas, Option
         return Optional.of(ReplicationStrategy.of(strategy.name(), options));
     }
 
-    private Schema alter(Schema schema, TopologyRules rules) {
+    /** {@return the schema after this change} */
+    @API(status = API.Status.INTERNAL)
+    public Schema applyTo(Schema schema, TopologyRules rules) {
         var defined =
                 schema.keyspaces().stream().map(KeyspaceDefinition::keyspace).toList();
         var next = schema;
@@ -197,37 +195,5 @@ public record Alter(NodeId node, Optional<String> keyspace, int replicas, Option
     public List<String> notes() {
         return List.of(
                 "no data is streamed: run repair on each node afterwards, or cleanup if the replication factor was lowered");
-    }
-
-    @Override
-    @API(status = API.Status.INTERNAL)
-    public Behavior<Operation.Command> steps(OperationContext operation, RingKnowledge knowledge) {
-        return Steps.begin(operation, steps -> {
-            var plan = movement(knowledge.view(), knowledge.keyspaces(), steps.sources(false, knowledge.alive(node)));
-            if (plan instanceof Refusal refusal) {
-                return steps.refused(refusal);
-            }
-            ((RangeMovement) plan).warnings().forEach(steps::report);
-            return steps.askMetadata(
-                    replyTo -> new MetadataRequest.ChangeSchema(
-                            Optional.empty(),
-                            schema -> alter(schema, operation.settings().rules()),
-                            replyTo),
-                    knowledge,
-                    (later, outcome) -> altered(steps, outcome));
-        });
-    }
-
-    private static Behavior<Operation.Command> altered(Steps steps, SchemaOutcome outcome) {
-        if (outcome instanceof SchemaOutcome.Failure failure) {
-            return failure instanceof SchemaOutcome.TimedOut
-                    ? steps.failed(failure.reason())
-                    : steps.refused(Operation.Cause.METADATA_REJECTED, failure.reason());
-        }
-        var late = ((SchemaOutcome.Changed) outcome).late();
-        return steps.completedAfter(
-                PROPAGATION_DELAY,
-                new Completed(List.of()),
-                "replication altered" + (late.isEmpty() ? "" : "; not yet applied on " + late));
     }
 }

@@ -1,7 +1,5 @@
 package io.ringsim.operation;
 
-import akka.actor.typed.Behavior;
-import io.ringsim.operation.Operation.Command;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
@@ -77,13 +75,5 @@ public record Assassinate(NodeId node) implements Request {
     @API(status = API.Status.INTERNAL)
     public List<String> notes() {
         return List.of("no data is re-replicated: afterwards, repair all ranges that " + node + " was a replica of");
-    }
-
-    @Override
-    @API(status = API.Status.INTERNAL)
-    public Behavior<Command> steps(OperationContext operation, RingKnowledge knowledge) {
-        return Steps.begin(
-                operation,
-                steps -> steps.topology().refresh(knowledge, new AssassinateSteps(operation, steps, this)::begin));
     }
 }

@@ -1,6 +1,5 @@
 package io.ringsim.operation;
 
-import akka.actor.typed.Behavior;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
@@ -27,8 +26,10 @@ import org.apiguardian.api.API;
 @API(status = API.Status.EXPERIMENTAL)
 public record Bootstrap(NodeId node, Location location, List<Token> tokens, Optional<TokenChoice> allocation)
         implements JoinRequest {
-    static final String DONE = "NORMAL: bootstrap completed";
-    static final String TOKENS_REQUIRED = "bootstrap requires tokens: only Cassandra 0.6 chooses a token by load";
+    @API(status = API.Status.INTERNAL)
+    public static final String DONE = "NORMAL: bootstrap completed";
+    @API(status = API.Status.INTERNAL)
+    public static final String TOKENS_REQUIRED = "bootstrap requires tokens: only Cassandra 0.6 chooses a token by load";
 
     /** Creates the request with an unmodifiable copy of the tokens. */
     @API(status = API.Status.INTERNAL)
@@ -58,7 +59,8 @@ public record Bootstrap(NodeId node, Location location, List<Token> tokens, Opti
         return new Bootstrap(new NodeId(node), location, List.of(), Optional.of(TokenChoice.of(numTokens)));
     }
 
-    Bootstrap with(List<Token> chosen) {
+    @API(status = API.Status.INTERNAL)
+    public Bootstrap with(List<Token> chosen) {
         return new Bootstrap(node, location, chosen);
     }
 
@@ -98,11 +100,5 @@ public record Bootstrap(NodeId node, Location location, List<Token> tokens, Opti
     @API(status = API.Status.INTERNAL)
     public List<String> notes() {
         return List.of(node + " must not be in its own seed list, or it joins without streaming");
-    }
-
-    @Override
-    @API(status = API.Status.INTERNAL)
-    public Behavior<Operation.Command> steps(OperationContext operation, RingKnowledge knowledge) {
-        return Steps.begin(operation, steps -> steps.topology().bootstrap(this, knowledge));
     }
 }

@@ -1,6 +1,5 @@
 package io.ringsim.operation;
 
-import akka.actor.typed.Behavior;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
@@ -57,11 +56,5 @@ public record Cleanup(NodeId node) implements Request {
                 : new Refusal(
                         Refusal.Kind.CONCURRENT_CHANGE,
                         "Node is involved in cluster membership changes. Not safe to run cleanup.");
-    }
-
-    @Override
-    @API(status = API.Status.INTERNAL)
-    public Behavior<Operation.Command> steps(OperationContext operation, RingKnowledge knowledge) {
-        return Steps.begin(operation, steps -> new CleanupSteps(operation, steps, this).begin(knowledge));
     }
 }

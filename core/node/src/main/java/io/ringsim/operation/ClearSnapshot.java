@@ -1,8 +1,6 @@
 package io.ringsim.operation;
 
-import akka.actor.typed.Behavior;
 import io.ringsim.ring.NodeId;
-import io.ringsim.spi.Snapshots;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -48,15 +46,5 @@ public record ClearSnapshot(NodeId node, SnapshotScope scope) implements Request
     @API(status = API.Status.INTERNAL)
     public Optional<String> rejectionReason(OperationPreconditions preconditions) {
         return Optional.empty();
-    }
-
-    @Override
-    @API(status = API.Status.INTERNAL)
-    public Behavior<Operation.Command> steps(OperationContext operation, RingKnowledge knowledge) {
-        return Steps.begin(
-                operation,
-                steps -> steps.runMaintenance(
-                        replyTo -> new Snapshots.Clear(scope.name(), replyTo),
-                        bytes -> steps.ended(new Operation.Completed(List.of()))));
     }
 }

@@ -1,6 +1,5 @@
 package io.ringsim.operation;
 
-import akka.actor.typed.Behavior;
 import io.ringsim.operation.RequestForm.Field;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
@@ -24,9 +23,6 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record Decommission(NodeId node, boolean force) implements Request {
-    static final String NAME = "Unbootstrap";
-    static final String STREAMING = "LEAVING: streaming data to other nodes";
-    static final String REMEDY = "The node stays LEAVING; decommission it" + Steps.RESUME_HINT;
     static final RequestForm FORM = RequestForm.of(
             OperationKind.DECOMMISSION,
             "Streams the data of a live node to the new replicas, then removes the node from the ring.",
@@ -81,11 +77,5 @@ public record Decommission(NodeId node, boolean force) implements Request {
     @API(status = API.Status.INTERNAL)
     public Duration fixedDelay(OperationSettings settings) {
         return settings.leavingDelay().plus(settings.leftDelay());
-    }
-
-    @Override
-    @API(status = API.Status.INTERNAL)
-    public Behavior<Operation.Command> steps(OperationContext operation, RingKnowledge knowledge) {
-        return Steps.begin(operation, steps -> steps.topology().decommission(this, knowledge));
     }
 }

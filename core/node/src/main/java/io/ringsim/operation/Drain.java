@@ -1,12 +1,6 @@
 package io.ringsim.operation;
 
-import akka.actor.typed.Behavior;
-import io.ringsim.operation.Operation.Command;
-import io.ringsim.operation.Operation.Completed;
 import io.ringsim.ring.NodeId;
-import io.ringsim.ring.Status;
-import io.ringsim.spi.Maintenance;
-import io.ringsim.spi.Membership.Announce;
 import java.time.Duration;
 import java.util.List;
 import org.apiguardian.api.API;
@@ -45,24 +39,5 @@ public record Drain(NodeId node) implements Request {
     @API(status = API.Status.INTERNAL)
     public Duration fixedDelay(OperationSettings settings) {
         return ANNOUNCE_DELAY;
-    }
-
-    @Override
-    @API(status = API.Status.INTERNAL)
-    public Behavior<Command> steps(OperationContext operation, RingKnowledge knowledge) {
-        return Steps.begin(operation, steps -> {
-            steps.report("DRAINING: starting drain process");
-            var tokens = operation.record().tokens();
-            operation.membership().tell(new Announce(Status.SHUTDOWN, tokens, List.of()));
-            return steps.sleep(
-                    ANNOUNCE_DELAY,
-                    knowledge,
-                    later -> steps.runMaintenance(
-                            replyTo -> new Maintenance.Flush(replyTo, true), written -> drained(steps)));
-        });
-    }
-
-    private static Behavior<Command> drained(Steps steps) {
-        return steps.completed(new Completed(List.of()), "DRAINED");
     }
 }

@@ -1,11 +1,6 @@
 package io.ringsim.operation;
 
-import akka.actor.typed.Behavior;
-import io.ringsim.data.Amounts;
-import io.ringsim.operation.Operation.Command;
-import io.ringsim.operation.Operation.Completed;
 import io.ringsim.ring.NodeId;
-import io.ringsim.spi.Maintenance;
 import java.util.List;
 import org.apiguardian.api.API;
 
@@ -34,16 +29,5 @@ public record FlushMemtables(NodeId node) implements Request {
     @API(status = API.Status.INTERNAL)
     public OperationKind kind() {
         return OperationKind.FLUSH;
-    }
-
-    @Override
-    @API(status = API.Status.INTERNAL)
-    public Behavior<Command> steps(OperationContext operation, RingKnowledge knowledge) {
-        return Steps.begin(
-                operation,
-                steps -> steps.runMaintenance(
-                        Maintenance.Flush::new,
-                        written -> steps.completed(
-                                new Completed(List.of()), "Completed flushing " + Amounts.bytes(written))));
     }
 }

@@ -1,6 +1,5 @@
 package io.ringsim.operation;
 
-import akka.actor.typed.Behavior;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
@@ -26,7 +25,8 @@ import org.apiguardian.api.API;
 @API(status = API.Status.EXPERIMENTAL)
 public record Join(NodeId node, Location location, List<Token> tokens, Optional<TokenChoice> allocation)
         implements JoinRequest {
-    static final String DONE = "NORMAL: joined without streaming";
+    @API(status = API.Status.INTERNAL)
+    public static final String DONE = "NORMAL: joined without streaming";
 
     /** Creates the request with an unmodifiable copy of the tokens. */
     @API(status = API.Status.INTERNAL)
@@ -83,14 +83,9 @@ public record Join(NodeId node, Location location, List<Token> tokens, Optional<
         return ring.with(node, location, tokens);
     }
 
-    @Override
-    @API(status = API.Status.INTERNAL)
-    public Behavior<Operation.Command> steps(OperationContext operation, RingKnowledge knowledge) {
-        return Steps.begin(operation, steps -> steps.topology().join(this, knowledge));
-    }
-
     /** Returns the requested tokens, or allocates some. */
-    List<Token> tokensIn(RingView view) {
+    @API(status = API.Status.INTERNAL)
+    public List<Token> tokensIn(RingView view) {
         return tokens.isEmpty() && allocation.isPresent() ? allocation.get().allocate(view, node, location) : tokens;
     }
 }

@@ -1,6 +1,5 @@
 package io.ringsim.operation;
 
-import akka.actor.typed.Behavior;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRing;
@@ -90,11 +89,5 @@ public record LoadSnapshot(NodeId node, SnapshotScope scope, Optional<Path> dire
                     empty -> loaded.add(Snapshots.Spec.of(scope.name(), empty, ring, set.schema(), any -> true)));
         }
         return SnapshotSet.missing(loaded, keyspaces, ring);
-    }
-
-    @Override
-    @API(status = API.Status.INTERNAL)
-    public Behavior<Operation.Command> steps(OperationContext operation, RingKnowledge knowledge) {
-        return LoadSnapshotSteps.create(operation, this, knowledge);
     }
 }

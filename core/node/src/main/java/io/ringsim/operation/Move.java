@@ -1,6 +1,5 @@
 package io.ringsim.operation;
 
-import akka.actor.typed.Behavior;
 import io.ringsim.operation.RequestForm.Field;
 import io.ringsim.operation.RequestForm.Kind;
 import io.ringsim.ring.Keyspace;
@@ -23,8 +22,6 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record Move(NodeId node, Token token) implements Request {
-    static final String NAME = "Relocation";
-    static final String STREAMING = "MOVING: fetching new ranges and streaming old ranges";
     static final RequestForm FORM = RequestForm.of(
             OperationKind.MOVE,
             "Moves a single-token node to a new token.",
@@ -40,7 +37,8 @@ public record Move(NodeId node, Token token) implements Request {
         return new Move(new NodeId(node), token);
     }
 
-    String doneMessage() {
+    @API(status = API.Status.INTERNAL)
+    public String doneMessage() {
         return "NORMAL: moved to " + token;
     }
 
@@ -81,11 +79,5 @@ public record Move(NodeId node, Token token) implements Request {
     @API(status = API.Status.INTERNAL)
     public Duration fixedDelay(OperationSettings settings) {
         return settings.pendingRangeDelay();
-    }
-
-    @Override
-    @API(status = API.Status.INTERNAL)
-    public Behavior<Operation.Command> steps(OperationContext operation, RingKnowledge knowledge) {
-        return Steps.begin(operation, steps -> steps.topology().move(this, knowledge));
     }
 }

@@ -318,6 +318,22 @@ public interface Operation {
         public Failed(String reason, List<SessionResult> sessions) {
             this(Cause.OTHER, reason, sessions);
         }
+
+        /** {@return the reason of a failed stream plan, which lists each failed session} */
+        @API(status = API.Status.INTERNAL)
+        public static String describe(List<SessionResult> sessions) {
+            var reasons = new StringBuilder("Stream failed:");
+            for (var session : sessions) {
+                if (!session.completed()) {
+                    reasons.append(' ')
+                            .append(session.peer())
+                            .append(": ")
+                            .append(session.failure())
+                            .append(';');
+                }
+            }
+            return reasons.substring(0, reasons.length() - 1);
+        }
     }
 
     /** The outcome of an operation that was rejected before it started. Nothing has changed. */

@@ -107,32 +107,27 @@ public record OperationSettings(
     }
 
     /** Returns how long a node waits for ring information at least ({@code StorageService#waitForSchema}). */
-    Duration schemaDelay(boolean hasSchema) {
+    @API(status = API.Status.INTERNAL)
+    public Duration schemaDelay(boolean hasSchema) {
         var firstSchema = Collections.min(List.of(FIRST_SCHEMA, gossipSettleWait));
         return hasSchema ? gossipSettleWait : gossipSettleWait.plus(firstSchema);
     }
 
     /** Returns how long a node waits before it allocates tokens ({@code BootStrapper#allocateTokens}). */
-    Duration allocationDelay() {
+    @API(status = API.Status.INTERNAL)
+    public Duration allocationDelay() {
         return gossipSettleWait.multipliedBy(2);
     }
 
     /**
      * Returns how long a leaving node waits before it streams: the longer of the ring delay and the batchlog timeout.
      */
-    Duration leavingDelay() {
+    @API(status = API.Status.INTERNAL)
+    public Duration leavingDelay() {
         if (topologyProtocol == TopologyProtocol.LOG) {
             return Duration.ZERO;
         }
         return ringDelay.compareTo(batchlogTimeout) > 0 ? ringDelay : batchlogTimeout;
-    }
-
-    /** Returns the protocol's steps for one operation. */
-    TopologyOperations topologyOperations(OperationContext operation, Steps steps) {
-        return switch (topologyProtocol) {
-            case LOG -> new LoggedOperations(operation, steps);
-            case GOSSIP -> new GossipedOperations(operation, steps);
-        };
     }
 
     /** {@return how long a node sleeps for its pending ranges to become known} The metadata log uses confirmations instead. */
@@ -142,7 +137,8 @@ public record OperationSettings(
     }
 
     /** Returns how long a decommissioned node gossips LEFT before it stops. It hands over its hints and batches meanwhile. */
-    Duration leftDelay() {
+    @API(status = API.Status.INTERNAL)
+    public Duration leftDelay() {
         return topologyProtocol == TopologyProtocol.LOG
                 ? batchlogTimeout
                 : legacyDelays.map(LegacyDelays::left).orElse(ringDelay);
@@ -173,7 +169,8 @@ public record OperationSettings(
     }
 
     /** Returns whether a failed join waits for the operator to decide about its progress (CASSANDRA-17679). */
-    boolean isResumeDisabled() {
+    @API(status = API.Status.INTERNAL)
+    public boolean isResumeDisabled() {
         return rules == TopologyRules.V5_0 && resetBootstrapProgress.isEmpty();
     }
 

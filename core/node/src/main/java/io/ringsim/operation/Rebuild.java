@@ -1,6 +1,5 @@
 package io.ringsim.operation;
 
-import akka.actor.typed.Behavior;
 import io.ringsim.operation.RequestForm.Field;
 import io.ringsim.operation.RequestForm.Kind;
 import io.ringsim.ring.Keyspace;
@@ -81,11 +80,5 @@ public record Rebuild(NodeId node, Optional<String> fromDatacenter, Optional<Str
     @API(status = API.Status.INTERNAL)
     public List<String> notes() {
         return List.of("each range comes from one replica, which may have missed writes: run repair afterwards");
-    }
-
-    @Override
-    @API(status = API.Status.INTERNAL)
-    public Behavior<Operation.Command> steps(OperationContext operation, RingKnowledge knowledge) {
-        return RebuildSteps.create(operation, this, knowledge);
     }
 }

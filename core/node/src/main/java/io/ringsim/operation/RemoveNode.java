@@ -1,6 +1,5 @@
 package io.ringsim.operation;
 
-import akka.actor.typed.Behavior;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
@@ -82,11 +81,5 @@ public record RemoveNode(NodeId node) implements Request {
     @API(status = API.Status.INTERNAL)
     public List<String> notes() {
         return List.of(REPAIR_AFTERWARDS);
-    }
-
-    @Override
-    @API(status = API.Status.INTERNAL)
-    public Behavior<Operation.Command> steps(OperationContext operation, RingKnowledge knowledge) {
-        return RemoveNodeSteps.create(operation, operation.removals().get(), this, knowledge);
     }
 }

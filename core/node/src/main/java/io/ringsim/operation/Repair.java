@@ -1,6 +1,5 @@
 package io.ringsim.operation;
 
-import akka.actor.typed.Behavior;
 import io.ringsim.operation.RepairOptions.Parallelism;
 import io.ringsim.operation.RequestForm.Arguments;
 import io.ringsim.operation.RequestForm.Field;
@@ -190,11 +189,5 @@ public record Repair(NodeId node, RepairOptions options) implements Request {
     @API(status = API.Status.INTERNAL)
     public List<String> notes() {
         return List.of("the amount of data streamed depends on the mismatches: run the repair with preview first");
-    }
-
-    @Override
-    @API(status = API.Status.INTERNAL)
-    public Behavior<Operation.Command> steps(OperationContext operation, RingKnowledge knowledge) {
-        return RepairSteps.create(operation, this, knowledge);
     }
 }

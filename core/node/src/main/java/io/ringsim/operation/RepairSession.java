@@ -16,14 +16,14 @@ import java.util.TreeSet;
  *
  * @param replicas the participating replicas, with the repair coordinator first
  */
-record RepairSession(String keyspace, List<TokenRange> ranges, List<NodeId> replicas) {
-    RepairSession {
+public record RepairSession(String keyspace, List<TokenRange> ranges, List<NodeId> replicas) {
+    public RepairSession {
         ranges = List.copyOf(ranges);
         replicas = List.copyOf(replicas);
     }
 
     /** Returns the sessions of a repair in execution order. Ranges with only one participating replica are skipped. */
-    static List<RepairSession> of(Repair repair, TokenRing ring, List<Keyspace> keyspaces) {
+    public static List<RepairSession> of(Repair repair, TokenRing ring, List<Keyspace> keyspaces) {
         var sessions = new ArrayList<RepairSession>();
         for (var keyspace : keyspaces) {
             if (repair.options().keyspaces().isEmpty()
@@ -77,7 +77,7 @@ record RepairSession(String keyspace, List<TokenRange> ranges, List<NodeId> repl
     }
 
     /** Groups the replicas by parallelism. Replicas in a group validate concurrently, and groups run sequentially. */
-    List<List<NodeId>> validationGroups(RepairOptions.Parallelism parallelism, TokenRing ring) {
+    public List<List<NodeId>> validationGroups(RepairOptions.Parallelism parallelism, TokenRing ring) {
         return switch (parallelism) {
             case PARALLEL -> List.of(replicas);
             case SEQUENTIAL -> replicas.stream().map(List::of).toList();

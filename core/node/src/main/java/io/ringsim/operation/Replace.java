@@ -1,6 +1,5 @@
 package io.ringsim.operation;
 
-import akka.actor.typed.Behavior;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
@@ -85,11 +84,5 @@ public record Replace(NodeId node, NodeId replaced, Location location) implement
     @API(status = API.Status.INTERNAL)
     public List<String> notes() {
         return List.of(RemoveNode.REPAIR_AFTERWARDS);
-    }
-
-    @Override
-    @API(status = API.Status.INTERNAL)
-    public Behavior<Operation.Command> steps(OperationContext operation, RingKnowledge knowledge) {
-        return Steps.begin(operation, steps -> steps.topology().replace(this, knowledge));
     }
 }

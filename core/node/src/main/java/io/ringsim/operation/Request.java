@@ -1,6 +1,5 @@
 package io.ringsim.operation;
 
-import akka.actor.typed.Behavior;
 import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
@@ -130,13 +129,4 @@ public interface Request {
     default List<Map.Entry<String, String>> fieldValues() {
         return List.of();
     }
-
-    /**
-     * Creates the actor behavior that runs the operation. Called by the node that executes the request.
-     *
-     * @param operation the node's settings and actors
-     * @return the behavior of the first step
-     */
-    @API(status = API.Status.INTERNAL)
-    Behavior<Operation.Command> steps(OperationContext operation, RingKnowledge knowledge);
 }

@@ -58,7 +58,8 @@ public record RingKnowledge(
     }
 
     /** Returns how often the metadata log has changed the natural replicas. */
-    int ringVersion() {
+    @API(status = API.Status.INTERNAL)
+    public int ringVersion() {
         return topology.orElseThrow().version();
     }
 
@@ -88,7 +89,8 @@ public record RingKnowledge(
     }
 
     /** Returns the view on which transfers are planned. A logged change is planned as if no other were in progress. */
-    RingView viewToPlanOn() {
+    @API(status = API.Status.INTERNAL)
+    public RingView viewToPlanOn() {
         return topology.isPresent() ? RingView.of(view.ring()) : view;
     }
 
@@ -99,7 +101,8 @@ public record RingKnowledge(
     }
 
     /** Returns whether the view lacks a removal that gossip has announced, because the entry for it is still to come. */
-    boolean lagsBehindRemovalOf(NodeId node) {
+    @API(status = API.Status.INTERNAL)
+    public boolean lagsBehindRemovalOf(NodeId node) {
         return topology.isPresent() && !view.leaving().contains(node);
     }
 

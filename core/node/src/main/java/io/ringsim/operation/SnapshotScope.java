@@ -46,7 +46,8 @@ public record SnapshotScope(String name, Optional<String> keyspace, Optional<Str
     }
 
     /** Returns the tables as in a message, such as {@code shop.*}. */
-    String tables() {
+    @API(status = API.Status.INTERNAL)
+    public String tables() {
         return keyspace.orElse("*") + "." + table.orElse("*");
     }
 

@@ -26,10 +26,10 @@ import java.util.function.BinaryOperator;
  *
  * @param schema the newest definitions of the tables to load
  */
-record SnapshotSet(List<Snapshots.Stored> snapshots, Schema schema) {
+public record SnapshotSet(List<Snapshots.Stored> snapshots, Schema schema) {
 
     /** Selects the snapshots and tables of the scope. */
-    static SnapshotSet of(List<Snapshots.Stored> stored, SnapshotScope scope) {
+    public static SnapshotSet of(List<Snapshots.Stored> stored, SnapshotScope scope) {
         var named = stored.stream()
                 .filter(snapshot -> snapshot.spec().name().equals(scope.name()))
                 .toList();
@@ -49,7 +49,7 @@ record SnapshotSet(List<Snapshots.Stored> snapshots, Schema schema) {
     }
 
     /** Returns the first reason why a ring with the given schema would misread or hide the rows. */
-    Optional<String> conflictWith(Schema live) {
+    public Optional<String> conflictWith(Schema live) {
         for (var type : types()) {
             if (typeIn(live, type)
                     .filter(liveType -> !liveType.properties()
@@ -118,7 +118,7 @@ record SnapshotSet(List<Snapshots.Stored> snapshots, Schema schema) {
      * Returns the schema with the definitions that it lacks. An existing table only gains the record of the dropped columns,
      * whose cells in the snapshot would otherwise be visible.
      */
-    Schema addedTo(Schema live) {
+    public Schema addedTo(Schema live) {
         var missing = new ArrayList<Definition>();
         schema.keyspaces().stream()
                 .filter(definition ->
@@ -147,7 +147,7 @@ record SnapshotSet(List<Snapshots.Stored> snapshots, Schema schema) {
     }
 
     /** Returns the ranges of each replica that none of the given snapshots has. */
-    static List<MissingData> missing(List<Snapshots.Spec> loaded, List<Keyspace> keyspaces, TokenRing ring) {
+    public static List<MissingData> missing(List<Snapshots.Spec> loaded, List<Keyspace> keyspaces, TokenRing ring) {
         var reason = "no snapshot of this load has these ranges; load those of the other nodes too";
         var missing = new ArrayList<MissingData>();
         for (var replica : ring.nodes().stream().sorted().toList()) {
@@ -166,12 +166,12 @@ record SnapshotSet(List<Snapshots.Stored> snapshots, Schema schema) {
         return missing;
     }
 
-    List<Snapshots.Spec> specs() {
+    public List<Snapshots.Spec> specs() {
         return snapshots.stream().map(Snapshots.Stored::spec).toList();
     }
 
     /** Returns the tables to load of which some snapshots have an earlier incarnation. */
-    List<TableId> superseded() {
+    public List<TableId> superseded() {
         return snapshots.stream()
                 .flatMap(snapshot -> snapshot.spec().schema().metadata().stream())
                 .map(TableMetadata::id)

@@ -1,7 +1,5 @@
 package io.ringsim.operation;
 
-import akka.actor.typed.Behavior;
-import io.ringsim.data.TableId;
 import io.ringsim.operation.RequestForm.Field;
 import io.ringsim.operation.RequestForm.Kind;
 import io.ringsim.ring.Keyspace;
@@ -14,11 +12,9 @@ import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.Refusal;
 import io.ringsim.ring.movement.SourceChoice;
 import io.ringsim.ring.movement.Transfer;
-import io.ringsim.spi.RangeStreamer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
@@ -145,44 +141,4 @@ public record StreamRanges(NodeId node, NodeId target, String keyspace, List<Str
                 : new RangeMovement(node, transfers, List.of(), List.of());
     }
 
-    /** Confirms the topology first, because a node with a stale view may no longer be a replica. */
-    @Override
-    @API(status = API.Status.INTERNAL)
-    public Behavior<Operation.Command> steps(OperationContext operation, RingKnowledge knowledge) {
-        return Steps.begin(operation, steps -> {
-            Steps.Next stream = agreed -> stream(operation, steps, agreed);
-            return steps.topology()
-                    .refresh(knowledge, newest -> steps.topology().awaitReplicas(newest, stream));
-        });
-    }
-
-    private Behavior<Operation.Command> stream(OperationContext operation, Steps steps, RingKnowledge knowledge) {
-        var plan = movement(knowledge.view(), knowledge.keyspaces(), steps.sources(false, knowledge.alive(node)));
-        if (plan instanceof Refusal refusal) {
-            return steps.refused(refusal);
-        }
-        var existing = operation.schema().tables(keyspace).stream()
-                .map(table -> table.metadata().id().table())
-                .toList();
-        for (var table : tables) {
-            if (!existing.contains(table)) {
-                return steps.invalid("Table " + keyspace + "." + table
-                        + " does not exist, or has only sizes; the tables with rows are " + existing);
-            }
-        }
-        steps.report(
-                "Streaming " + (tables.isEmpty() ? existing : tables) + " of keyspace " + keyspace + " to " + target);
-        var named = tables.stream().map(table -> new TableId(keyspace, table)).toList();
-        var transfers = ((RangeMovement) plan).transfers();
-        return StreamingStep.unsaved(
-                steps.context(),
-                operation,
-                knowledge,
-                events -> new RangeStreamer.Stream(
-                        operation.plan(), "Stream Ranges", transfers, Optional.empty(), named, events),
-                (finished, later) -> finished.succeeded()
-                        ? steps.completed(new Operation.Completed(finished.sessions()), "Streamed to " + target)
-                        : steps.ended(new Operation.Failed(
-                                Steps.describeFailures(finished.sessions()), finished.sessions())));
-    }
-}
+    /** Confirms the topology first, because a node with a stale view may no longer be a replica. */}

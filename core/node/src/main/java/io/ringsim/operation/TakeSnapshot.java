@@ -1,6 +1,5 @@
 package io.ringsim.operation;
 
-import akka.actor.typed.Behavior;
 import io.ringsim.input.Units;
 import io.ringsim.operation.RequestForm.Field;
 import io.ringsim.operation.RequestForm.Kind;
@@ -80,19 +79,5 @@ public record TakeSnapshot(NodeId node, SnapshotScope scope, Duration ttl) imple
         return scope.name().startsWith(Snapshots.AUTOMATIC_PREFIX)
                 ? Optional.of("names that start with auto- are reserved for DROP and TRUNCATE; use another name")
                 : preconditions.rejectIfNotMember();
-    }
-
-    @Override
-    @API(status = API.Status.INTERNAL)
-    public Behavior<Operation.Command> steps(OperationContext operation, RingKnowledge knowledge) {
-        var spec = Snapshots.Spec.of(scope.name(), node, knowledge.view().ring(), operation.schema(), scope::includes);
-        return Steps.begin(
-                operation,
-                steps -> steps.runMaintenance(
-                        replyTo -> new Snapshots.Take(spec, scope::includes, ttl, replyTo),
-                        bytes -> steps.ended(new Operation.Completed(List.of())),
-                        failure -> failure.equals(Snapshots.NO_TABLE)
-                                ? steps.invalid("the ring has no table " + scope.tables())
-                                : steps.failed(failure.reason())));
     }
 }

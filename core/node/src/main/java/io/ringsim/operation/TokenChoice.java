@@ -55,14 +55,16 @@ public record TokenChoice(int count, int replicationFactor, Optional<String> key
      *
      * @throws CassandraTokenAllocator.Rejected if Cassandra would not start the node
      */
-    List<Token> allocateAmongMembers(RingKnowledge knowledge, Location location, Randomness random) {
+    @API(status = API.Status.INTERNAL)
+    public List<Token> allocateAmongMembers(RingKnowledge knowledge, Location location, Randomness random) {
         var allocator = keyspace.map(name -> CassandraTokenAllocator.forKeyspace(name, knowledge.keyspaces()))
                 .orElseGet(() -> CassandraTokenAllocator.forLocalReplicationFactor(replicationFactor));
         return allocator.allocate(knowledge.view().ring(), location, count, random);
     }
 
     /** Returns the tokens for the ring in which all other joining nodes have become members. */
-    List<Token> allocate(RingView view, NodeId node, Location location) {
+    @API(status = API.Status.INTERNAL)
+    public List<Token> allocate(RingView view, NodeId node, Location location) {
         var ring = view.ring();
         for (var joiner : view.joining().entrySet()) {
             var other = joiner.getKey();

@@ -1,10 +1,7 @@
 package io.ringsim.operation;
 
-import akka.actor.typed.Behavior;
-import io.ringsim.metadata.MetadataRequest;
 import io.ringsim.operation.RequestForm.Field;
 import io.ringsim.ring.NodeId;
-import io.ringsim.schema.SchemaOutcome;
 import java.util.List;
 import java.util.Map;
 import org.apiguardian.api.API;
@@ -58,34 +55,5 @@ public record UnsafeRecover(NodeId node, boolean force) implements Request {
     @API(status = API.Status.INTERNAL)
     public List<String> notes() {
         return List.of("no data is streamed: remove or replace the lost nodes afterwards");
-    }
-
-    @Override
-    @API(status = API.Status.INTERNAL)
-    public Behavior<Operation.Command> steps(OperationContext operation, RingKnowledge knowledge) {
-        return Steps.begin(
-                operation,
-                steps -> steps.askMetadata(MetadataRequest.Confirm::new, knowledge, (later, outcome) -> {
-                    if (outcome instanceof SchemaOutcome.Changed) {
-                        return steps.invalid("a majority of the voters responds, so there is nothing to recover");
-                    }
-                    return force
-                            ? steps.askMetadata(
-                                    MetadataRequest.Recover::new, later, (any, result) -> recovered(steps, result))
-                            : steps.invalid("a recovery discards the schema changes and removals that " + node
-                                    + " does not know. Make sure that the missing voters are lost for good and not just"
-                                    + " partitioned, start all other nodes, and then use --force");
-                }));
-    }
-
-    private Behavior<Operation.Command> recovered(Steps steps, SchemaOutcome outcome) {
-        if (outcome instanceof SchemaOutcome.Failure failure) {
-            return steps.failed(failure.reason());
-        }
-        return ((SchemaOutcome.Changed) outcome).late().contains(node)
-                ? steps.failed(node + " could not save the recovered metadata; check its disk")
-                : steps.completed(
-                        new Operation.Completed(List.of()),
-                        "the ring accepts metadata changes again; now remove or replace the lost nodes");
     }
 }

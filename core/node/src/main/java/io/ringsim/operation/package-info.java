@@ -1,6 +1,6 @@
 /**
- * Node operations such as bootstrap, decommission and repair. Each kind of operation consists of a
- * {@link io.ringsim.operation.Request} and a class that implements its steps.
+ * The requests for node operations such as bootstrap, decommission and repair, with their settings and events. A
+ * {@link io.ringsim.operation.Request} is an immutable value; the subpackages contain the steps that run it.
  */
 @API(status = API.Status.INTERNAL)
 @NullMarked

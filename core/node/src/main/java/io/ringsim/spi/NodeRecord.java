@@ -67,6 +67,11 @@ public record NodeRecord(
         return stage == Stage.COMPLETED;
     }
 
+    /** Returns whether the node was decommissioned or removed. */
+    public boolean hasLeft() {
+        return stage == Stage.DECOMMISSIONED || stage == Stage.REMOVED;
+    }
+
     /**
      * Returns the reason to reject replica reads if the node has started but not yet joined. Peers may still treat the
      * node as the former member of the same name whose disk was lost. Cassandra also rejects reads while bootstrapping.

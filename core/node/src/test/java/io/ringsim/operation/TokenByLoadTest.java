@@ -2,7 +2,6 @@ package io.ringsim.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringsim.network.wire.SampleValues;
 import io.ringsim.node.SmallRing;
 import io.ringsim.ring.NodeId;
 import java.time.Duration;
@@ -44,10 +43,5 @@ class TokenByLoadTest {
 
             assertThat(ring.received).contains("n5 JOINING: getting bootstrap token from n2, which holds 1000 bytes");
         }
-    }
-
-    @Test
-    void everyMessageRoundTrips() {
-        SampleValues.assertEveryKindRoundTrips(TokenMessage.class);
     }
 }

@@ -3,6 +3,7 @@ package io.ringsim.runtime;
 import java.lang.reflect.Field;
 import java.util.Arrays;
 import java.util.concurrent.TimeoutException;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import scala.Function0;
 import scala.concurrent.BlockContext;
@@ -17,7 +18,8 @@ import scala.util.Failure;
  * thread when a system starts. Without the Java agent, any other blocking call in an actor is rejected, because it
  * would never return.
  */
-final class AwaitBlockContext implements BlockContext {
+@API(status = API.Status.INTERNAL)
+public final class AwaitBlockContext implements BlockContext {
     private final World world;
 
     AwaitBlockContext(World world) {
@@ -42,7 +44,7 @@ final class AwaitBlockContext implements BlockContext {
     }
 
     /** Runs the simulation until the future completes. Returns false on timeout. */
-    static boolean await(World world, Future<?> future, Duration timeout) {
+    public static boolean await(World world, Future<?> future, Duration timeout) {
         if (timeout.isFinite()) {
             return world.await(future::isCompleted, timeout.toNanos(), "Await");
         }

@@ -1,5 +1,7 @@
 package io.ringsim.runtime;
 
+import io.ringsim.runtime.inspect.MessageText;
+import io.ringsim.runtime.library.AkkaNames;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;

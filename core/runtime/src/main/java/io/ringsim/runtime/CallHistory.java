@@ -1,6 +1,7 @@
 package io.ringsim.runtime;
 
 import io.ringsim.runtime.StepAssertions.Violated;
+import io.ringsim.runtime.inspect.MessageText;
 import io.ringsim.runtime.linearizability.CallOverlap;
 import io.ringsim.runtime.linearizability.HistoryChecker;
 import io.ringsim.runtime.linearizability.RecordedCall;

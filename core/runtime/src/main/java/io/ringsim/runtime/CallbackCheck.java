@@ -2,9 +2,13 @@ package io.ringsim.runtime;
 
 import akka.actor.ActorCell;
 import akka.actor.typed.internal.AdaptMessage;
+import io.ringsim.runtime.inspect.ActorNames;
+import io.ringsim.runtime.inspect.ActorState;
+import io.ringsim.runtime.inspect.Callback;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>state beyond the first 100 elements of a collection, or the first 2,000 objects of an actor.
  * </ul>
  */
-final class CallbackCheck {
+@API(status = API.Status.INTERNAL)
+public final class CallbackCheck {
     /** An object of an actor that a callback has modified, with its variables by field name or array index. */
     private record Shared(ActorState state, Map<Object, Variable> variables) {}
 
@@ -80,7 +85,7 @@ final class CallbackCheck {
     }
 
     /** Returns whether a callback has modified any actor's state. Until then, only writes need to be reported. */
-    boolean isTracking() {
+    public boolean isTracking() {
         return isTracking;
     }
 
@@ -88,7 +93,7 @@ final class CallbackCheck {
      * Returns whether to examine a write. The search for an owner is expensive, so an instruction that finds none is
      * examined at exponentially growing intervals.
      */
-    boolean isSampled(Object target, String site) {
+    public boolean isSampled(Object target, String site) {
         if (!isEnabled) {
             return false;
         }
@@ -100,7 +105,7 @@ final class CallbackCheck {
         return mapsByView.isEmpty() ? target : mapsByView.getOrDefault(target, target);
     }
 
-    void write(Object written, Object part, String site) {
+    public void write(Object written, Object part, String site) {
         var target = backing(written);
         var tracked = shared.get(target);
         if (tracked != null && tracked.state.actor() == world.loop.actor()) {
@@ -121,7 +126,12 @@ final class CallbackCheck {
         }
         var state = tracked != null
                 ? tracked.state
-                : ActorState.find(world, target, callback).orElse(null);
+                : ActorState.find(
+                                world.processes.running(),
+                                cell -> cell.dispatcher() instanceof VirtualDispatcher,
+                                target,
+                                callback)
+                        .orElse(null);
         var thread = VirtualDispatcher.confining(world.loop);
         if (state == null
                 || state.actor() == world.loop.actor()
@@ -172,7 +182,7 @@ final class CallbackCheck {
         return variable == null ? tracked.variables.size() >= MAX_VARIABLES : variable.writer == world.loop.turn();
     }
 
-    void read(Object target, Object part) {
+    public void read(Object target, Object part) {
         if (part.equals("")
                 ? target.getClass().getName().startsWith("java.util.concurrent.")
                 : ActorState.isVolatile(target, part)) {
@@ -208,7 +218,7 @@ final class CallbackCheck {
             disable();
             if (world.recorder != null) {
                 world.recorder.event(
-                        StableNames.of(state.actor()),
+                        VirtualScheduler.nameOf(state.actor()),
                         "a callback at " + variable.place + " modified " + description,
                         Recorder.Mark.FAILURE);
             }
@@ -224,7 +234,7 @@ final class CallbackCheck {
     }
 
     /** Fails if a future's callback calls the method. Akka rejects only some such calls, and the future hides that error. */
-    void actorOnly(String method) {
+    public void actorOnly(String method) {
         if (!isEnabled || !isInTask() || VirtualDispatcher.confining(world.loop) != null) {
             return;
         }
@@ -237,7 +247,7 @@ final class CallbackCheck {
         });
     }
 
-    void synchronize() {
+    public void synchronize() {
         acquire(running());
     }
 

@@ -4,6 +4,7 @@ import akka.actor.Status;
 import akka.actor.typed.ActorRef;
 import akka.dispatch.Envelope;
 import akka.pattern.StatusReply;
+import io.ringsim.runtime.inspect.ActorState;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -7,7 +7,9 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DeathPactException;
 import akka.dispatch.sysmsg.SystemMessage;
 import io.ringsim.runtime.SimulatedJournal.Failure;
-import io.ringsim.runtime.filesystem.VirtualFileSystem;
+import io.ringsim.runtime.inspect.StableNames;
+import io.ringsim.runtime.inspect.Timeouts;
+import io.ringsim.runtime.library.AkkaNames;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -15,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,8 +31,7 @@ import org.jspecify.annotations.Nullable;
  * frequent, and end so soon that a replica is back while its peers still hold the state of the interrupted calls.
  */
 final class FaultSchedule {
-    private static final List<String> RUNTIME_PACKAGES =
-            List.of(World.class.getPackageName(), VirtualFileSystem.class.getPackageName());
+    private static final Pattern RUNTIME_CLASS = Pattern.compile("io\\.ringsim\\.runtime\\.(filesystem\\.)?[^.]+");
 
     private static final Duration SHORTEST = Duration.ofMillis(100);
     private static final Duration LONGEST = Duration.ofMinutes(1);
@@ -210,7 +212,7 @@ final class FaultSchedule {
         var type = message.getClass().getName();
         boolean isInternal = type.startsWith(AkkaNames.PACKAGE)
                 || type.startsWith("scala.")
-                || RUNTIME_PACKAGES.contains(message.getClass().getPackageName());
+                || RUNTIME_CLASS.matcher(StableNames.withoutLayer(type)).matches();
         if (!isInternal || receiver.self().path().elements().head().equals("user")) {
             onActivity(StableNames.of(message.getClass()), world.process());
         }

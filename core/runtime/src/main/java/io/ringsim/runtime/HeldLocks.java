@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import org.apiguardian.api.API;
 
 /**
  * Tracks the locks held by a simulation's threads. Any other held lock belongs to an external thread, for example that
@@ -11,7 +12,8 @@ import java.util.concurrent.locks.ReentrantLock;
  * the contention does not affect the run.
  */
 @RealWorld("blocks on locks held by threads outside the simulation")
-final class HeldLocks {
+@API(status = API.Status.INTERNAL)
+public final class HeldLocks {
     /**
      * The real time to wait for an external holder. After that, the holder is assumed to be the driver thread, which
      * may have acquired the lock before it created the simulation.
@@ -21,7 +23,7 @@ final class HeldLocks {
     private final ArrayList<Lock> held = new ArrayList<>(); // one entry per hold
 
     /** Acquires the lock. Returns false if a thread of this simulation holds it. */
-    boolean acquire(Lock lock) {
+    public boolean acquire(Lock lock) {
         boolean isTaken = lock.tryLock() || (isHeldOutside(lock) && awaitExternalHolder(lock));
         if (isTaken) {
             held.add(lock);
@@ -33,7 +35,7 @@ final class HeldLocks {
         return !held.isEmpty();
     }
 
-    void release(Lock lock) {
+    public void release(Lock lock) {
         lock.unlock();
         int last = held.lastIndexOf(lock);
         if (last >= 0) {

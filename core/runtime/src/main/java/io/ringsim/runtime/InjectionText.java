@@ -3,6 +3,7 @@ package io.ringsim.runtime;
 import static java.util.stream.Collectors.joining;
 
 import io.ringsim.runtime.Injection.Kind;
+import io.ringsim.runtime.inspect.ActorNames;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Duration;

@@ -9,10 +9,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import scala.concurrent.Future;
 import scala.concurrent.Promise;
@@ -22,12 +25,13 @@ import scala.util.Try;
  * The database behind {@link SimulatedJournal}, with the latency and the failures of its requests. It uses no class of
  * Akka Persistence, which may be missing from the class path.
  */
-final class JournalDatabase {
+@API(status = API.Status.INTERNAL)
+public final class JournalDatabase {
     private static final long DEFAULT_MINIMUM_NANOS = 100_000;
     private static final long DEFAULT_MEAN_EXTRA_NANOS = 200_000;
     private static final long SHORTEST_NANOS = 1_000;
 
-    record Event(
+    public record Event(
             String persistenceId,
             long sequenceNr,
             long timestamp,
@@ -37,7 +41,7 @@ final class JournalDatabase {
             StoredValue payload,
             @Nullable StoredValue metadata) {}
 
-    record Snapshot(
+    public record Snapshot(
             long sequenceNr,
             long timestamp,
             StoredValue state,
@@ -93,7 +97,7 @@ final class JournalDatabase {
     }
 
     /** Throws a {@link JournalException} if the test or the seed asks for this failure. */
-    void throwIfInjected(VirtualProcess client, String persistenceId, Failure failure) {
+    public void throwIfInjected(VirtualProcess client, String persistenceId, Failure failure) {
         var operation = failure.name().toLowerCase(Locale.ROOT).replace('_', ' ') + " of " + persistenceId;
         if (partition(persistenceId).plannedFailures.remove(failure)) {
             world.trace.add("journal", "injected failure: " + operation);
@@ -109,7 +113,7 @@ final class JournalDatabase {
      *
      * @param failure the failure that can be injected in place of the operation
      */
-    <T> Future<T> request(VirtualProcess client, String persistenceId, Failure failure, Supplier<T> operation) {
+    public <T> Future<T> request(VirtualProcess client, String persistenceId, Failure failure, Supplier<T> operation) {
         var partition = partition(persistenceId);
         clients.add(client);
         var reply = Promise.<T>apply();
@@ -138,7 +142,7 @@ final class JournalDatabase {
     // ---- tables
 
     /** Stores all events, which have one persistence ID and ascending sequence numbers, or none. */
-    void append(VirtualProcess client, List<Event> events) {
+    public void append(VirtualProcess client, List<Event> events) {
         var first = events.get(0);
         var partition = partition(first.persistenceId);
         boolean isStale = world.faults.isStaleWriter(client);
@@ -165,16 +169,16 @@ final class JournalDatabase {
     }
 
     /** Deletes events up to and including a sequence number. The highest sequence number is kept. */
-    void delete(String persistenceId, long to) {
+    public void delete(String persistenceId, long to) {
         partition(persistenceId).events.headMap(to, true).clear();
     }
 
-    long highestSequenceNr(String persistenceId) {
+    public long highestSequenceNr(String persistenceId) {
         return partition(persistenceId).highestSequenceNr;
     }
 
     /** Returns the events in an inclusive range of sequence numbers. */
-    List<Event> events(String persistenceId, long from, long to) {
+    public List<Event> events(String persistenceId, long from, long to) {
         return from > to
                 ? List.of()
                 : List.copyOf(partition(persistenceId)
@@ -184,27 +188,50 @@ final class JournalDatabase {
     }
 
     /** Returns the events of all persistence IDs by offset, starting after the given one. Offsets start at 1. */
-    NavigableMap<Long, Event> eventsAfter(long offset) {
+    public NavigableMap<Long, Event> eventsAfter(long offset) {
         var events = new TreeMap<>(byOffset.tailMap(offset, false));
         events.values().removeIf(event -> !partition(event.persistenceId).events.containsKey(event.sequenceNr));
         return events;
     }
 
-    Future<Long> nextWrite() {
+    public Future<Long> nextWrite() {
         return nextWrite.future();
     }
 
-    List<String> persistenceIds() {
+    public List<String> persistenceIds() {
         return List.copyOf(persistenceIds);
     }
 
-    /** Returns the modifiable entries of one node's durable store for Distributed Data. */
-    Map<String, StoredValue> durableData(String store) {
+    /** Returns a copy of one node's durable store for Distributed Data, sorted by key. */
+    public Map<String, StoredValue> durableData(String store) {
+        return new TreeMap<>(durableStore(store));
+    }
+
+    public void putDurable(String store, String key, StoredValue value) {
+        durableStore(store).put(key, value);
+    }
+
+    public void removeDurable(String store, String key) {
+        durableStore(store).remove(key);
+    }
+
+    private Map<String, StoredValue> durableStore(String store) {
         return durableData.computeIfAbsent(store, name -> new TreeMap<>());
     }
 
-    /** Returns the modifiable snapshots by sequence number. */
-    NavigableMap<Long, Snapshot> snapshots(String persistenceId) {
-        return partition(persistenceId).snapshots;
+    /** Returns the matching snapshot with the highest sequence number. */
+    public Optional<Snapshot> latestSnapshot(String persistenceId, Predicate<Snapshot> matches) {
+        return partition(persistenceId).snapshots.descendingMap().values().stream()
+                .filter(matches)
+                .findFirst();
+    }
+
+    /** Stores a snapshot, in place of any other with its sequence number. */
+    public void saveSnapshot(String persistenceId, Snapshot snapshot) {
+        partition(persistenceId).snapshots.put(snapshot.sequenceNr, snapshot);
+    }
+
+    public void deleteSnapshots(String persistenceId, Predicate<Snapshot> matches) {
+        partition(persistenceId).snapshots.values().removeIf(matches);
     }
 }

@@ -1,6 +1,7 @@
 package io.ringsim.runtime;
 
 import akka.Done;
+import io.ringsim.runtime.inspect.MessageText;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package io.ringsim.runtime;
 
+import io.ringsim.runtime.library.AkkaNames;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 

@@ -17,6 +17,10 @@ import akka.dispatch.sysmsg.Recreate;
 import akka.dispatch.sysmsg.SystemMessage;
 import io.ringsim.runtime.Recorder.Mark;
 import io.ringsim.runtime.Recorder.Message;
+import io.ringsim.runtime.inspect.ActorNames;
+import io.ringsim.runtime.inspect.MessageText;
+import io.ringsim.runtime.inspect.StableNames;
+import io.ringsim.runtime.library.AkkaNames;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,8 +31,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import scala.Product;
 
@@ -36,7 +42,11 @@ import scala.Product;
  * Observes one simulation for a {@link Recorder}: finds the real sender of each message, and selects the messages that
  * concern the application.
  */
-final class MessageObserver {
+@API(status = API.Status.INTERNAL)
+public final class MessageObserver {
+    /** The number of simulations that record messages. While it is zero, a hook does not look up its simulation. */
+    static final AtomicInteger ACTIVE = new AtomicInteger();
+
     /** The origin of a message or task. */
     record Sent(Duration at, String from, Mark mark) {}
 
@@ -69,7 +79,7 @@ final class MessageObserver {
     private static final ClassValue<Kind> KINDS = new ClassValue<>() {
         @Override
         protected Kind computeValue(Class<?> type) {
-            var name = type.getName();
+            var name = StableNames.withoutLayer(type.getName());
             if (HIDDEN.matcher(name).matches()) {
                 return Kind.HIDDEN;
             }
@@ -104,20 +114,24 @@ final class MessageObserver {
     }
 
     /** Returns the recording of a simulation, or null if it has none or the calling thread is external. */
-    static @Nullable MessageObserver of(@Nullable World world) {
+    public static @Nullable MessageObserver of(@Nullable World world) {
         return world == null || !world.isRunningThread() ? null : world.recording;
     }
 
+    /** Returns the observer of the calling thread's simulation, or null if there is none. */
+    public static @Nullable MessageObserver current() {
+        return ACTIVE.get() == 0 ? null : of(World.current());
+    }
+
     /** Returns the recorder of streams, or null if the running stream is internal to Akka. */
-    @Nullable
-    RecordedStreams streams() {
+    public @Nullable RecordedStreams streams() {
         if (streams == null) {
             streams = new RecordedStreams(this, recorder);
         }
         return world.loop.actor() != null && isApplication(actor()) ? streams : null;
     }
 
-    RecordedRemoting remote() {
+    public RecordedRemoting remote() {
         if (remote == null) {
             remote = new RecordedRemoting(this, recorder);
         }
@@ -217,7 +231,7 @@ final class MessageObserver {
 
     // ---- messages
 
-    void sent(Envelope envelope) {
+    public void sent(Envelope envelope) {
         if (envelopes.get(envelope) != null) {
             return; // it was queued until its recipient started
         }
@@ -291,7 +305,7 @@ final class MessageObserver {
     }
 
     /** Records the reply to an ask. The entry is withdrawn if the reply reaches an actor or becomes a dead letter. */
-    void replied(Object message) {
+    public void replied(Object message) {
         var sent = origin();
         if (isShown(sent.from, ActorNames.ASK, message) && !(message instanceof akka.actor.typed.ActorRef<?>)) {
             replies.put(
@@ -302,7 +316,7 @@ final class MessageObserver {
     }
 
     /** Records the method with which the application has just signalled a stream, such as that of a kill switch. */
-    void calledStream() {
+    public void calledStream() {
         var frames = StackWalker.getInstance()
                 .walk(stack -> stack.dropWhile(frame -> !frame.getClassName().startsWith(AkkaNames.PACKAGE))
                         .limit(CALL_DEPTH)
@@ -331,7 +345,7 @@ final class MessageObserver {
         }
     }
 
-    void undelivered(AllDeadLetters letter, String process) {
+    public void undelivered(AllDeadLetters letter, String process) {
         var message = letter.message();
         if (message instanceof AllDeadLetters inner) {
             undelivered(inner, process);
@@ -429,7 +443,7 @@ final class MessageObserver {
     // ---- lifecycle
 
     void created(ActorId id, Cell actor) {
-        recorder.named(id, StableNames.of(actor));
+        recorder.named(id, VirtualScheduler.nameOf(actor));
     }
 
     void systemMessage(ActorCell receiver, SystemMessage message) {
@@ -476,7 +490,7 @@ final class MessageObserver {
         return "throws " + recorder.text(cause)
                 + Stream.of(cause.getStackTrace())
                         .filter(frame ->
-                                !NOT_THE_CALLER.matcher(frame.getClassName()).lookingAt())
+                                !NOT_THE_CALLER.matcher(StableNames.withoutLayer(frame.getClassName())).lookingAt())
                         .findFirst()
                         .map(frame -> " at " + frame.getFileName() + ":" + frame.getLineNumber())
                         .orElse("");
@@ -510,7 +524,7 @@ final class MessageObserver {
     private String name(ActorCell actor) {
         var name = names.get(actor);
         if (name == null) {
-            name = StableNames.of(actor);
+            name = VirtualScheduler.nameOf(actor);
             names.put(actor, name);
         }
         return name;

@@ -1,6 +1,7 @@
 package io.ringsim.runtime;
 
 import java.util.IdentityHashMap;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * thread entering a held monitor would block in the JVM and deadlock the simulation.
  */
 @RealWorld("queries the JVM for monitor ownership")
-final class Monitors {
+@API(status = API.Status.INTERNAL)
+public final class Monitors {
     private final World world;
     private final IdentityHashMap<Object, SimulatedThread> held = new IdentityHashMap<>();
     private final IdentityHashMap<Object, WaitSet> awaited = new IdentityHashMap<>();
@@ -18,7 +20,7 @@ final class Monitors {
     }
 
     /** Yields to the event loop until no other thread of the simulation holds the monitor. */
-    void enter(Object monitor) {
+    public void enter(Object monitor) {
         var current = world.threads.current();
         if (!held.isEmpty() && !isFreeFor(current, monitor)) {
             world.await(() -> isFreeFor(current, monitor), "synchronized");
@@ -40,7 +42,7 @@ final class Monitors {
     }
 
     /** Implements {@code Object.wait}: releases the monitor until it is notified or the timeout elapses. */
-    void await(Object monitor, long nanos) throws InterruptedException {
+    public void await(Object monitor, long nanos) throws InterruptedException {
         var signal = waitSet(monitor).expect();
         var current = world.threads.current();
         var waiting = Thread.currentThread();
@@ -70,7 +72,7 @@ final class Monitors {
     }
 
     /** Returns the wait set of a monitor, which the calling thread must hold. */
-    WaitSet waitSet(Object monitor) {
+    public WaitSet waitSet(Object monitor) {
         if (!Thread.holdsLock(monitor)) {
             throw new IllegalMonitorStateException("current thread is not owner");
         }

@@ -2,6 +2,8 @@ package io.ringsim.runtime;
 
 import akka.actor.ActorCell;
 import akka.dispatch.Envelope;
+import io.ringsim.runtime.inspect.ActorNames;
+import io.ringsim.runtime.library.AkkaNames;
 import java.util.ArrayDeque;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +44,7 @@ final class Party {
     }
 
     static Party of(ActorCell actor, World world) {
-        var name = StableNames.of(actor);
+        var name = VirtualScheduler.nameOf(actor);
         var party = new Party(name, ActorId.of(actor), world.hides(name) ? Kind.INTERNAL : kindOf(actor));
         party.isHidden = world.hides(name);
         return party;

@@ -5,6 +5,8 @@ import akka.actor.ActorRef;
 import akka.actor.DeathPactException;
 import akka.actor.typed.internal.UnstashException;
 import akka.actor.typed.internal.adapter.ActorAdapter.TypedActorFailedException;
+import io.ringsim.runtime.inspect.Timeouts;
+import io.ringsim.runtime.library.AkkaNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

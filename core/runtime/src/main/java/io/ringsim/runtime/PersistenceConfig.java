@@ -16,7 +16,7 @@ final class PersistenceConfig {
     private static final String IN_MEMORY_CLASS = "akka.persistence.journal.inmem.InmemJournal";
     private static final String LOCAL_CLASS = "akka.persistence.snapshot.local.LocalSnapshotStore";
     private static final String LMDB_CLASS = "akka.cluster.ddata.LmdbDurableStore";
-    private static final String PACKAGE = PersistenceConfig.class.getPackageName();
+    private static final String PACKAGE = PersistenceConfig.class.getPackageName() + ".persistence";
     private static final String JOURNAL_CLASS = PACKAGE + ".VirtualJournal";
     private static final String SNAPSHOT_CLASS = PACKAGE + ".VirtualSnapshotStore";
     private static final Config PLUGINS = plugins();

@@ -7,6 +7,8 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Adapter;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.ringsim.runtime.library.RemoteReferences;
+import io.ringsim.runtime.socket.VirtualSocketChannel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -14,10 +16,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** Starts, pauses, crashes and restarts the actor systems of a simulation, each as a process on a simulated host. */
-final class Processes {
+@API(status = API.Status.INTERNAL)
+public final class Processes {
     /**
      * A started actor system, with the arguments needed to restart it. Typed systems with the same name are equal, so
      * they are compared by identity.
@@ -61,7 +65,7 @@ final class Processes {
     }
 
     /** The process assigned to an actor system that is about to start, and the Akka configuration for it. */
-    final class Placement {
+    public final class Placement {
         private final VirtualProcess process;
         private final Config config;
         private final BootstrapSetup setup;
@@ -73,16 +77,16 @@ final class Processes {
             processes.add(process);
         }
 
-        Config config() {
+        public Config config() {
             return config;
         }
 
-        BootstrapSetup setup() {
+        public BootstrapSetup setup() {
             return setup;
         }
 
         /** Starts an actor system that application code created inside the simulation. */
-        ActorSystemImpl start(ActorSystemImpl system, Supplier<ActorSystemImpl> start) {
+        public ActorSystemImpl start(ActorSystemImpl system, Supplier<ActorSystemImpl> start) {
             world.starting(process, start);
             systems.add(new Started<>(Adapter.toTyped(system), process, system.name(), null, config));
             world.faults.onStarted(Adapter.toTyped(system));
@@ -194,7 +198,7 @@ final class Processes {
         world.recordFault(process.name(), isPowerLoss || (losesUnsynced && !disks.isEmpty()) ? "CRASHES" : "KILLED");
         disks.forEach(disk -> disk.ownerDied(process, losesUnsynced));
         if (losesUnsynced) {
-            FileHooks.warnOfRealWrite(process);
+            process.warnOfRealWrite();
         }
         process.crash();
         world.supervisor.cancelRestart(process);

@@ -9,11 +9,13 @@ import akka.remote.artery.OutboundEnvelope;
 import io.ringsim.runtime.MessageObserver.Sent;
 import io.ringsim.runtime.Recorder.Mark;
 import io.ringsim.runtime.Recorder.Message;
+import io.ringsim.runtime.inspect.ActorNames;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * may be equal to a later one. Each frame therefore gets a serial number, in bytes of Artery's header that no receiver
  * reads. Its size stays the same, so recording does not change the run.
  */
-final class RecordedRemoting {
+@API(status = API.Status.INTERNAL)
+public final class RecordedRemoting {
     /** A message in flight, and the entry that reports it as lost until it arrives. */
     private record InFlight(ActorRef recipient, Sent sent, Message entry) {}
 
@@ -42,7 +45,7 @@ final class RecordedRemoting {
         this.recorder = recorder;
     }
 
-    void outbound(ActorRef recipient, Object message) {
+    public void outbound(ActorRef recipient, Object message) {
         var sent = recording.originOf(message);
         var to = ActorNames.of(recipient, "");
         if (recording.isShown(sent.from(), to, message) && recipient instanceof RemoteActorRef) {
@@ -56,7 +59,7 @@ final class RecordedRemoting {
     }
 
     /** Writes the serial number into a frame whose header is complete. */
-    void encoded(Object frame, Object outbound) {
+    public void encoded(Object frame, Object outbound) {
         var envelope = (OutboundEnvelope) outbound;
         var inFlight = dequeue(envelope.recipient(), envelope.message());
         if (inFlight != null) {
@@ -69,7 +72,7 @@ final class RecordedRemoting {
     }
 
     /** Reads the serial number before Artery releases the frame. */
-    void decoded(Object inbound) {
+    public void decoded(Object inbound) {
         var envelope = (InboundEnvelope) inbound;
         var frame = envelope.envelopeBuffer();
         if (frame != null) {
@@ -81,7 +84,7 @@ final class RecordedRemoting {
         }
     }
 
-    void inbound(Object inbound) {
+    public void inbound(Object inbound) {
         var envelope = (InboundEnvelope) inbound;
         var inFlight = encoded.remove(decodedSerials.get(envelope));
         if (inFlight != null) {

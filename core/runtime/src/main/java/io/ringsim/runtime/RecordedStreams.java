@@ -8,10 +8,12 @@ import io.ringsim.runtime.Recorder.Mark;
 import io.ringsim.runtime.Recorder.Message;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** Records the signals between the stages of the application's streams. */
-final class RecordedStreams {
+@API(status = API.Status.INTERNAL)
+public final class RecordedStreams {
     private static final String BOUNDARY = "async";
     private static final int MAX_NAMES = 3;
 
@@ -26,7 +28,7 @@ final class RecordedStreams {
         this.recorder = recorder;
     }
 
-    void push(Object link) {
+    public void push(Object link) {
         var connection = (Connection) link;
         if (isOpen(connection)) { // otherwise close has recorded the element
             signal(
@@ -37,7 +39,7 @@ final class RecordedStreams {
         }
     }
 
-    void upstream(Object link, String signal) {
+    public void upstream(Object link, String signal) {
         var connection = (Connection) link;
         if (isOpen(connection)) {
             signal(connection.inOwner(), connection.outOwner(), signal, Mark.NONE);
@@ -45,7 +47,7 @@ final class RecordedStreams {
     }
 
     /** Records a failure, or a completion if the cause is null. */
-    void close(Object link, @Nullable Object cause) {
+    public void close(Object link, @Nullable Object cause) {
         var connection = (Connection) link;
         if (isOpen(connection)) {
             if ((connection.portState() & GraphInterpreter.Pushing()) != 0) {
@@ -59,7 +61,7 @@ final class RecordedStreams {
         }
     }
 
-    void asyncInput(Object stage, @Nullable Object event) {
+    public void asyncInput(Object stage, @Nullable Object event) {
         var sent = recording.carrierOf(event);
         var to = name((GraphStageLogic) stage);
         recorder.add(new Message(sent.at(), recorder.now(), sent.from(), to, recorder.text(event), sent.mark()));
@@ -67,7 +69,7 @@ final class RecordedStreams {
     }
 
     /** Records the end of a source, which is when it releases its resources. */
-    void stopped(Object logic) {
+    public void stopped(Object logic) {
         var stage = (GraphStageLogic) logic;
         if (stage.inCount() == 0 && !ownName(stage).equals(BOUNDARY)) {
             recorder.event(name(stage), "stops", Mark.END);

@@ -1,5 +1,7 @@
 package io.ringsim.runtime;
 
+import io.ringsim.runtime.inspect.ActorNames;
+import io.ringsim.runtime.inspect.MessageText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -257,13 +259,13 @@ public final class Recorder implements Consumer<Trace.Event> {
     /** Attaches to a new simulation. Returns the observer of its messages. */
     MessageObserver begin(World in) {
         world = in;
-        RecorderHooks.ACTIVE.incrementAndGet();
+        MessageObserver.ACTIVE.incrementAndGet();
         return new MessageObserver(in, this);
     }
 
     /** Detaches from a closed simulation. The recorded messages are kept. */
     void end(World endedWorld) {
-        RecorderHooks.ACTIVE.decrementAndGet();
+        MessageObserver.ACTIVE.decrementAndGet();
         if (endedWorld == world) {
             at = now();
             world = null;

@@ -2,6 +2,7 @@ package io.ringsim.runtime;
 
 import io.ringsim.runtime.Recorder.Mark;
 import io.ringsim.runtime.Recorder.Message;
+import io.ringsim.runtime.inspect.ActorNames;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

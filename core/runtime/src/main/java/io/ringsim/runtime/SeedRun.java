@@ -1,5 +1,6 @@
 package io.ringsim.runtime;
 
+import io.ringsim.runtime.inspect.ActorNames;
 import io.ringsim.runtime.linearizability.CallOverlap;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,7 +87,7 @@ public final class SeedRun implements AutoCloseable {
     }
 
     /** Returns false in a JVM that runs no seeded tests, which spares its messages a thread-local lookup. */
-    static boolean hasAnyBegun() {
+    public static boolean hasAnyBegun() {
         return hasAnyBegun;
     }
 

@@ -2,6 +2,7 @@ package io.ringsim.runtime;
 
 import java.util.IdentityHashMap;
 import java.util.concurrent.locks.LockSupport;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * thread takes its name and executes its {@code run} method as a task.
  */
 @RealWorld("handles the JDK's Thread objects without starting them")
-final class StartedThreads {
+@API(status = API.Status.INTERNAL)
+public final class StartedThreads {
     private final World world;
     private final IdentityHashMap<Thread, Work> workByThread = new IdentityHashMap<>();
     private final IdentityHashMap<Thread, Thread> byWorker = new IdentityHashMap<>();
@@ -26,7 +28,7 @@ final class StartedThreads {
         private boolean hasEnded;
     }
 
-    void start(Thread thread) {
+    public void start(Thread thread) {
         var work = new Work();
         if (workByThread.putIfAbsent(thread, work) != null) {
             throw new IllegalThreadStateException("thread \"" + thread.getName() + "\" was already started");
@@ -62,16 +64,16 @@ final class StartedThreads {
         }
     }
 
-    boolean contains(Thread thread) {
+    public boolean contains(Thread thread) {
         return workByThread.containsKey(thread);
     }
 
-    boolean isAlive(Thread thread) {
+    public boolean isAlive(Thread thread) {
         var work = workByThread.get(thread);
         return work == null ? thread.isAlive() : !work.hasEnded;
     }
 
-    void interrupt(Thread thread) {
+    public void interrupt(Thread thread) {
         thread.interrupt(); // sets the interrupt status on the application's Thread object too
         var work = workByThread.get(thread);
         if (work != null && work.worker != null) {
@@ -82,18 +84,18 @@ final class StartedThreads {
     }
 
     /** Returns the application's thread that a worker is running, or else the worker. */
-    Thread runBy(Thread worker) {
+    public Thread runBy(Thread worker) {
         return byWorker.getOrDefault(worker, worker);
     }
 
     /** Returns the worker that is running an application's thread, or else that thread. */
-    Thread workerOf(Thread thread) {
+    public Thread workerOf(Thread thread) {
         var work = workByThread.get(thread);
         return work == null || work.worker == null ? thread : work.worker;
     }
 
     /** Implements {@code LockSupport.unpark}. */
-    void unpark(Thread thread) {
+    public void unpark(Thread thread) {
         var work = workByThread.get(thread);
         if (work != null && work.worker == null) {
             work.hasPermit = true;

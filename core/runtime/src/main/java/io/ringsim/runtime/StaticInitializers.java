@@ -1,7 +1,9 @@
 package io.ringsim.runtime;
 
+import io.ringsim.runtime.inspect.StableNames;
 import java.util.ArrayList;
 import java.util.List;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * it first. So that this seed runs like any other, an initializer has its own random numbers, which depend only on the
  * name of its class, and a clock that starts at zero.
  */
-final class StaticInitializers {
+@API(status = API.Status.INTERNAL)
+public final class StaticInitializers {
     /** An initializer in progress. {@code isInTurn} tells it apart from the turns that its thread runs while it waits. */
     record Running(String type, Thread thread, boolean isInTurn, long startNanos, Randomness random) {}
 
@@ -20,7 +23,7 @@ final class StaticInitializers {
         this.world = world;
     }
 
-    void enter(String type) {
+    public void enter(String type) {
         running.add(new Running(
                 type,
                 Thread.currentThread(),
@@ -29,7 +32,7 @@ final class StaticInitializers {
                 Randomness.of(StableNames.hash(type))));
     }
 
-    void exit(String type) {
+    public void exit(String type) {
         running.removeIf(initializer -> initializer.type.equals(type));
     }
 
@@ -45,8 +48,13 @@ final class StaticInitializers {
         return null;
     }
 
+    /** Returns whether the calling code is part of an initializer. */
+    public boolean isRunning() {
+        return running() != null;
+    }
+
     /** Returns the virtual time that the calling code sees as zero. */
-    long startNanos() {
+    public long startNanos() {
         var initializer = running();
         return initializer == null ? 0 : initializer.startNanos;
     }

@@ -1,13 +1,16 @@
 package io.ringsim.runtime;
 
+import io.ringsim.runtime.library.AkkaNames;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
+import org.apiguardian.api.API;
 
 /**
  * Detects threads and periodic tasks that static initializers start. They are started once per JVM, so at most one seed
  * could see them. Thread-safe.
  */
-final class StaticWork {
+@API(status = API.Status.INTERNAL)
+public final class StaticWork {
     private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
     private static final Set<String> STARTED = new ConcurrentSkipListSet<>();
     private static final String ADVICE = ". Such work is started once per JVM, so it cannot run in every seed."
@@ -20,7 +23,7 @@ final class StaticWork {
      * simulation fails if the class is the application's. Libraries, which users cannot change, mostly start
      * housekeeping that no test depends on.
      */
-    static boolean starts(String work) {
+    public static boolean starts(String work) {
         var world = World.current();
         if (world != null && world.initializers.running() == null) {
             return false;

@@ -12,6 +12,7 @@ import java.io.NotSerializableException;
 import java.io.ObjectOutputStream;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import org.apiguardian.api.API;
 import scala.util.Try;
 
 /**
@@ -21,9 +22,10 @@ import scala.util.Try;
  * @param isReference whether the reader returns the original
  * @param reader deserializes the stored bytes with the serializers of the reading system
  */
-record StoredValue(Object original, boolean isReference, Function<Serialization, Object> reader) {
+@API(status = API.Status.INTERNAL)
+public record StoredValue(Object original, boolean isReference, Function<Serialization, Object> reader) {
     /** Serializes a value. Unless a serializer is required, a value without one is stored by reference. */
-    static StoredValue of(Object value, Serialization serialization, boolean requiresSerializer) {
+    public static StoredValue of(Object value, Serialization serialization, boolean requiresSerializer) {
         try {
             var serializer = serialization.serializerFor(value.getClass());
             if (serializer instanceof DisabledJavaSerializer) {
@@ -48,7 +50,7 @@ record StoredValue(Object original, boolean isReference, Function<Serialization,
     }
 
     /** Like {@link #of}, but copies a value without a serializer if it can, because an actor may modify its state later. */
-    static StoredValue ofSnapshot(Object state, Serialization serialization, boolean requiresSerializer) {
+    public static StoredValue ofSnapshot(Object state, Serialization serialization, boolean requiresSerializer) {
         var stored = of(state, serialization, requiresSerializer);
         if (!stored.isReference) {
             return stored;

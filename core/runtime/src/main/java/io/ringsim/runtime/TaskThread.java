@@ -1,10 +1,12 @@
 package io.ringsim.runtime;
 
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** A real thread that runs one task of a simulation at a time, or its event loop. */
 @RealWorld("is a real thread that the simulation suspends and resumes")
-final class TaskThread extends Thread {
+@API(status = API.Status.INTERNAL)
+public final class TaskThread extends Thread {
     private final World world;
     private final SimulatedThread simulatedThread;
     private @Nullable Runnable task;

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,7 +19,8 @@ import org.slf4j.LoggerFactory;
  * <p>While the test waits, one thread runs the event loop. It hands each task that may block to a separate thread, until
  * the task finishes or blocks. An actor that blocks in mid-turn keeps the loop's thread, and another takes the loop over.
  */
-final class TaskThreads {
+@API(status = API.Status.INTERNAL)
+public final class TaskThreads {
     private static final Logger LOG = LoggerFactory.getLogger(Simulation.class);
 
     /** The work of the loop's thread: it calls {@code step} until that returns false, and then resumes the waiter. */
@@ -48,7 +50,7 @@ final class TaskThreads {
     }
 
     /** Schedules a task in the calling process. */
-    void execute(Runnable task) {
+    public void execute(Runnable task) {
         world.submit(turnOf(world.process(), task));
     }
 
@@ -78,7 +80,7 @@ final class TaskThreads {
     }
 
     /** Runs a task on a separate thread until it finishes or blocks, and rethrows its exception. */
-    void run(Runnable task) {
+    public void run(Runnable task) {
         if (submitter == null) {
             handOverTo(ready(task).simulatedThread());
         } else {
@@ -213,11 +215,11 @@ final class TaskThreads {
         permits.add(thread);
     }
 
-    boolean hasPermit(Thread thread) {
+    public boolean hasPermit(Thread thread) {
         return permits.contains(thread) || thread.isInterrupted();
     }
 
-    void takePermit(Thread thread) {
+    public void takePermit(Thread thread) {
         permits.remove(thread);
     }
 

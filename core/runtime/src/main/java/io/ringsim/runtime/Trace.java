@@ -2,6 +2,7 @@ package io.ringsim.runtime;
 
 import akka.actor.ActorPath;
 import akka.actor.Cell;
+import io.ringsim.runtime.inspect.StableNames;
 import java.util.function.BiConsumer;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -90,7 +91,7 @@ public final class Trace {
             observer.accept(receiver.self().path(), message);
         }
         if (recordsMessages) {
-            record(StableNames.of(receiver), StableNames.of(message.getClass()));
+            record(VirtualScheduler.nameOf(receiver), StableNames.of(message.getClass()));
         }
     }
 

@@ -2,10 +2,12 @@ package io.ringsim.runtime;
 
 import akka.actor.ActorCell;
 import akka.dispatch.Envelope;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** A unit of work that the event loop schedules: an actor processing one message, or a task. */
-interface Turn {
+@API(status = API.Status.INTERNAL)
+public interface Turn {
     void take();
 
     /** Returns the process that the work belongs to, or null if there is none. */

@@ -9,8 +9,10 @@ import akka.actor.InternalActorRef;
 import akka.actor.Props;
 import akka.dispatch.Envelope;
 import akka.dispatch.MessageDispatcher;
+import io.ringsim.runtime.inspect.StableNames;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import scala.Function2;
 import scala.runtime.BoxedUnit;
@@ -20,7 +22,8 @@ import scala.runtime.BoxedUnit;
  * Akka takes these UIDs from {@code ThreadLocalRandom}, and they determine the order of hash sets, for example in the
  * receptionist.
  */
-final class VirtualActorCell extends ActorCell {
+@API(status = API.Status.INTERNAL)
+public final class VirtualActorCell extends ActorCell {
     private @Nullable Map<String, FunctionRef> seeded;
     private @Nullable VirtualMailbox queue;
     private long name;
@@ -31,7 +34,7 @@ final class VirtualActorCell extends ActorCell {
     @Nullable
     ActorId id;
 
-    VirtualActorCell(
+    public VirtualActorCell(
             ActorSystemImpl system,
             InternalActorRef self,
             Props props,
@@ -48,7 +51,7 @@ final class VirtualActorCell extends ActorCell {
     /** Returns the hash of the actor's name that is used in the trace. */
     static long nameOf(Cell actor) {
         if (!(actor instanceof VirtualActorCell virtualCell)) {
-            return StableNames.hash(StableNames.of(actor));
+            return StableNames.hash(VirtualScheduler.nameOf(actor));
         }
         if (virtualCell.name == 0) {
             virtualCell.name = virtualCell.hashName();
@@ -61,7 +64,7 @@ final class VirtualActorCell extends ActorCell {
         var path = self().path();
         return parent() instanceof VirtualLocalRef parent && parent.path().equals(path.parent())
                 ? StableNames.append(nameOf(parent.underlying()), "/" + StableNames.of(path.name()))
-                : StableNames.hash(StableNames.of(this));
+                : StableNames.hash(VirtualScheduler.nameOf(this));
     }
 
     /** Enqueues the message directly if possible, bypassing the dispatcher. */

@@ -8,10 +8,12 @@ import akka.actor.LocalActorRef;
 import akka.actor.Props;
 import akka.dispatch.MailboxType;
 import akka.dispatch.MessageDispatcher;
+import org.apiguardian.api.API;
 
 /** A local actor reference backed by a {@link VirtualActorCell}. */
-final class VirtualLocalRef extends LocalActorRef {
-    VirtualLocalRef(
+@API(status = API.Status.INTERNAL)
+public final class VirtualLocalRef extends LocalActorRef {
+    public VirtualLocalRef(
             ActorSystemImpl system,
             Props props,
             MessageDispatcher dispatcher,

@@ -1,5 +1,9 @@
 package io.ringsim.runtime;
 
+import io.ringsim.runtime.socket.Pipe;
+import io.ringsim.runtime.socket.Transport;
+import io.ringsim.runtime.socket.VirtualServerSocketChannel;
+import io.ringsim.runtime.socket.VirtualSocketChannel;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -14,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -103,6 +108,8 @@ public final class VirtualNetwork {
         HELD
     }
 
+    final Transport transport = new SocketTransport();
+
     private final World world;
     private final Randomness random;
     private final Map<Link, State> linkStates = new LinkedHashMap<>();
@@ -112,7 +119,7 @@ public final class VirtualNetwork {
     private final Set<String> down = new LinkedHashSet<>();
     private final Map<InetSocketAddress, Long> bytesBeforeCorruption = new LinkedHashMap<>();
     private final List<Link> randomCuts = new ArrayList<>(); // with duplicates, because partitions can overlap
-    private final List<Pipe> held = new ArrayList<>();
+    private final List<Runnable> held = new ArrayList<>();
     private long minimum = DEFAULT_MINIMUM.toNanos();
     private long meanExtra = DEFAULT_MEAN_EXTRA.toNanos();
     private double loss;
@@ -248,7 +255,7 @@ public final class VirtualNetwork {
         if (offset < 0) {
             throw new IllegalArgumentException("the offset of a corruption must be at least 0, but is " + offset);
         }
-        bytesBeforeCorruption.put(address(host, port), offset);
+        bytesBeforeCorruption.put(Transport.address(host, port), offset);
     }
 
     /** Adds a random partition, which is independent of the test's partitions. Returns the action that heals it. */
@@ -274,91 +281,12 @@ public final class VirtualNetwork {
     public void resumeHeld() {
         var waiting = List.copyOf(held);
         held.clear();
-        waiting.forEach(Pipe::resume);
+        waiting.forEach(Runnable::run);
     }
 
     /** {@return the number of payload bytes delivered so far} */
     public long bytes() {
         return bytes;
-    }
-
-    // ---- called by connections
-
-    World world() {
-        return world;
-    }
-
-    /** Applies {@link #corrupt} and {@link Links#corrupts} to a segment that is about to be sent. */
-    void corruptIfDue(String from, VirtualSocketChannel reader, byte[] segment) {
-        if ((bytesBeforeCorruption.isEmpty() && links == null)
-                || !(reader.getLocalAddress() instanceof InetSocketAddress to)) {
-            return;
-        }
-        if (links != null && links.corrupts(from, reader.host(), to.getPort())) {
-            bytesBeforeCorruption.put(to, random.nextLong(segment.length));
-        }
-        var intact = bytesBeforeCorruption.remove(to);
-        if (intact != null && intact < segment.length) {
-            segment[intact.intValue()] ^= (byte) (1 << random.nextInt(Byte.SIZE));
-        } else if (intact != null) {
-            bytesBeforeCorruption.put(to, intact - segment.length);
-        }
-    }
-
-    /** Applies {@link Links#deliver} to a segment whose latency has passed. */
-    void deliver(String from, VirtualSocketChannel reader, int size, Runnable arrival) {
-        if (links == null) {
-            arrival.run();
-        } else {
-            links.deliver(from, reader.host(), reader, size, arrival);
-        }
-    }
-
-    void arrived(int size) {
-        bytes += size;
-    }
-
-    /** Returns whether all packets in this direction are dropped. */
-    boolean isCut(String from, String to) {
-        return down.contains(from)
-                || down.contains(to)
-                || (!from.equals(to)
-                        && (linkStates.get(new Link(from, to)) == State.CUT
-                                || (!randomCuts.isEmpty() && randomCuts.contains(new Link(from, to)))
-                                || (links != null && links.isCut(from, to))));
-    }
-
-    boolean isHeld(String from, String to) {
-        return linkStates.get(new Link(from, to)) == State.HELD || (links != null && links.isHeld(from, to));
-    }
-
-    /** Registers a pipe to be resumed when its link is released. */
-    void hold(Pipe pipe) {
-        held.add(pipe);
-    }
-
-    /** Returns the latency of the next packet in nanoseconds, including any retransmissions. */
-    long transit(String from, String to, int bytes) {
-        if (from.equals(to)) {
-            return 1_000; // loopback
-        }
-        if (links != null) {
-            return links.transit(from, to, bytes);
-        }
-        long nanos = minimum + (long) (meanExtra * random.nextExponential());
-        for (long timeout = 0;
-                loss > 0 && random.withProbability(loss) && timeout < Pipe.MAX_RETRANSMISSION_TIMEOUT; ) {
-            timeout = Pipe.nextTimeout(timeout);
-            nanos += timeout;
-        }
-        return nanos;
-    }
-
-    /** Runs {@code arrival} after the latency of one packet, unless the link is cut. */
-    void send(String from, String to, Runnable arrival) {
-        if (!isCut(from, to)) {
-            world.events.schedule(transit(from, to, 0), arrival);
-        }
     }
 
     // ---- hosts and ports
@@ -399,42 +327,129 @@ public final class VirtualNetwork {
         return InetAddress.getByAddress(name, new byte[] {10, 1, (byte) (number >> 8), (byte) number});
     }
 
-    /** Returns the address with its IP address, as a real socket reports its peer. It keeps the name of the host. */
-    InetSocketAddress resolved(InetSocketAddress address) {
-        var name = address.getHostString();
-        try {
-            return new InetSocketAddress(
-                    InetAddress.getByAddress(name, resolve(name).getAddress()), address.getPort());
-        } catch (UnknownHostException invalid) {
-            return address;
+    /** The network as its sockets see it. */
+    private final class SocketTransport implements Transport {
+        @Override
+        public long nanos() {
+            return world.clock.nanos();
         }
-    }
 
-    void listen(InetSocketAddress address, VirtualServerSocketChannel listener) throws IOException {
-        if (listeners.putIfAbsent(address, listener) != null) {
-            throw new BindException("Address already in use");
+        @Override
+        public void schedule(long nanos, Runnable event) {
+            world.events.schedule(nanos, event);
         }
-    }
 
-    void unlisten(VirtualServerSocketChannel listener) {
-        listeners.values().remove(listener);
-    }
+        @Override
+        public void await(BooleanSupplier done, String operation) {
+            world.await(done, operation);
+        }
 
-    @Nullable
-    VirtualServerSocketChannel listener(InetSocketAddress address) {
-        return listeners.get(address);
-    }
+        @Override
+        public boolean await(BooleanSupplier done, long nanos, String operation) {
+            return world.await(done, nanos, operation);
+        }
 
-    /** Returns the host that an address refers to. Loopback and wildcard addresses mean the process's own host. */
-    static String hostOf(InetSocketAddress address, VirtualProcess process) {
-        var ip = address.getAddress();
-        boolean isLocal = ip == null
-                ? address.getHostString().equals("localhost")
-                : ip.isLoopbackAddress() || ip.isAnyLocalAddress();
-        return isLocal ? process.host() : address.getHostString();
-    }
+        @Override
+        public int ephemeralPort(String host) {
+            return VirtualNetwork.this.ephemeralPort(host);
+        }
 
-    static InetSocketAddress address(String host, int port) {
-        return InetSocketAddress.createUnresolved(host, port);
+        /** Applies {@link VirtualNetwork#corrupt} and {@link Links#corrupts} to a segment that is about to be sent. */
+        @Override
+        public void corruptIfDue(String from, VirtualSocketChannel reader, byte[] segment) {
+            if ((bytesBeforeCorruption.isEmpty() && links == null)
+                    || !(reader.getLocalAddress() instanceof InetSocketAddress to)) {
+                return;
+            }
+            if (links != null && links.corrupts(from, reader.host(), to.getPort())) {
+                bytesBeforeCorruption.put(to, random.nextLong(segment.length));
+            }
+            var intact = bytesBeforeCorruption.remove(to);
+            if (intact != null && intact < segment.length) {
+                segment[intact.intValue()] ^= (byte) (1 << random.nextInt(Byte.SIZE));
+            } else if (intact != null) {
+                bytesBeforeCorruption.put(to, intact - segment.length);
+            }
+        }
+
+        /** Applies {@link Links#deliver} to a segment whose latency has passed. */
+        @Override
+        public void deliver(String from, VirtualSocketChannel reader, int size, Runnable arrival) {
+            if (links == null) {
+                arrival.run();
+            } else {
+                links.deliver(from, reader.host(), reader, size, arrival);
+            }
+        }
+
+        @Override
+        public void arrived(int size) {
+            bytes += size;
+        }
+
+        @Override
+        public boolean isCut(String from, String to) {
+            return down.contains(from)
+                    || down.contains(to)
+                    || (!from.equals(to)
+                            && (linkStates.get(new Link(from, to)) == State.CUT
+                                    || (!randomCuts.isEmpty() && randomCuts.contains(new Link(from, to)))
+                                    || (links != null && links.isCut(from, to))));
+        }
+
+        @Override
+        public boolean isHeld(String from, String to) {
+            return linkStates.get(new Link(from, to)) == State.HELD || (links != null && links.isHeld(from, to));
+        }
+
+        @Override
+        public void hold(Runnable resume) {
+            held.add(resume);
+        }
+
+        @Override
+        public long transit(String from, String to, int bytes) {
+            if (from.equals(to)) {
+                return 1_000; // loopback
+            }
+            if (links != null) {
+                return links.transit(from, to, bytes);
+            }
+            long nanos = minimum + (long) (meanExtra * random.nextExponential());
+            for (long timeout = 0;
+                    loss > 0 && random.withProbability(loss) && timeout < Pipe.MAX_RETRANSMISSION_TIMEOUT; ) {
+                timeout = Pipe.nextTimeout(timeout);
+                nanos += timeout;
+            }
+            return nanos;
+        }
+
+        @Override
+        public InetSocketAddress resolved(InetSocketAddress address) {
+            var name = address.getHostString();
+            try {
+                return new InetSocketAddress(
+                        InetAddress.getByAddress(name, resolve(name).getAddress()), address.getPort());
+            } catch (UnknownHostException invalid) {
+                return address;
+            }
+        }
+
+        @Override
+        public void listen(InetSocketAddress address, VirtualServerSocketChannel listener) throws IOException {
+            if (listeners.putIfAbsent(address, listener) != null) {
+                throw new BindException("Address already in use");
+            }
+        }
+
+        @Override
+        public void unlisten(VirtualServerSocketChannel listener) {
+            listeners.values().remove(listener);
+        }
+
+        @Override
+        public @Nullable VirtualServerSocketChannel listener(InetSocketAddress address) {
+            return listeners.get(address);
+        }
     }
 }

@@ -1,26 +1,36 @@
 package io.ringsim.runtime;
 
 import akka.actor.ActorPath;
+import io.ringsim.runtime.socket.SocketOwner;
+import io.ringsim.runtime.socket.VirtualSocketChannel;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The simulated operating system process of one actor system. While it is paused, its turns and timers are deferred;
  * after a crash they are dropped.
  */
-final class VirtualProcess {
+@API(status = API.Status.INTERNAL)
+public final class VirtualProcess implements SocketOwner {
     private enum State {
         RUNNING,
         PAUSED,
         CRASHED
     }
 
+    /** The first write of a process to a real file, with the code that made it. */
+    private record RealWrite(String file, String code) {}
+
+    /** The code that has had its warning. Otherwise every seed would repeat it. */
+    private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
+
     final Set<ActorPath> excusedActors = new LinkedHashSet<>(); // those that an injected fault has stopped
-    FileHooks.@Nullable RealWrite realWrite;
 
     private final String host;
     private final String name;
@@ -29,6 +39,7 @@ final class VirtualProcess {
     private final Set<VirtualSocketChannel> sockets = new LinkedHashSet<>();
     private final Set<VirtualDevice> devices = new LinkedHashSet<>();
     private @Nullable VirtualProcess successor;
+    private @Nullable RealWrite realWrite;
     private State state = State.RUNNING;
 
     /**
@@ -44,11 +55,12 @@ final class VirtualProcess {
         this.generation = generation;
     }
 
-    String host() {
+    @Override
+    public String host() {
         return host;
     }
 
-    String name() {
+    public String name() {
         return name;
     }
 
@@ -73,7 +85,8 @@ final class VirtualProcess {
         return state == State.RUNNING;
     }
 
-    boolean hasCrashed() {
+    @Override
+    public boolean hasCrashed() {
         return state == State.CRASHED;
     }
 
@@ -109,6 +122,36 @@ final class VirtualProcess {
     void crash() {
         state = State.CRASHED;
         defer.clear();
+    }
+
+    public boolean hasWrittenRealFile() {
+        return realWrite != null;
+    }
+
+    /** Notes a write to a real file, for {@link #warnOfRealWrite}. */
+    public void onRealWrite(String file, String code) {
+        realWrite = new RealWrite(file, code);
+    }
+
+    /** Warns that the crash of this process has no effect on the real files that it has written. */
+    void warnOfRealWrite() {
+        var write = realWrite;
+        if (write != null && WARNED.add(write.code)) {
+            System.err.println("RingSim: warning: " + name + " has crashed after it wrote to the real file "
+                    + write.file + " at " + write.code + ". A simulated crash loses nothing in a real file, so a"
+                    + " missing fsync goes unnoticed. Give the system a Path from simulation.directory(name), or"
+                    + " annotate that code with @RealWorld.");
+        }
+    }
+
+    @Override
+    public void onOpened(VirtualSocketChannel socket) {
+        sockets.add(socket);
+    }
+
+    @Override
+    public void onClosed(VirtualSocketChannel socket) {
+        sockets.remove(socket);
     }
 
     /** Returns the process's open connections. */

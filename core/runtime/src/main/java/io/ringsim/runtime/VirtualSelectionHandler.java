@@ -8,20 +8,23 @@ import akka.actor.SupervisorStrategy;
 import akka.io.ChannelRegistry;
 import akka.io.SelectionHandler;
 import akka.io.SelectionHandler$;
+import io.ringsim.runtime.socket.VirtualChannel;
 import java.nio.channels.SelectableChannel;
+import org.apiguardian.api.API;
 
 /**
  * The replacement for Akka's {@code SelectionHandler}, which runs a selector on a real thread. It is the parent of
  * Akka's {@code akka.io.Tcp} connection actors, and registers them for readiness notifications from simulated channels.
  */
-final class VirtualSelectionHandler extends AbstractActor implements ChannelRegistry {
+@API(status = API.Status.INTERNAL)
+public final class VirtualSelectionHandler extends AbstractActor implements ChannelRegistry {
     private static final String NO_AGENT =
             "a real socket was opened in a simulation: start Java with -javaagent:ringsim-agent.jar to simulate sockets";
 
     private long children;
 
     /** Returns the props to use in place of those of Akka's {@code SelectionHandler}. */
-    static Props replacing(Props original) {
+    public static Props replacing(Props original) {
         return Props.create(VirtualSelectionHandler.class, VirtualSelectionHandler::new)
                 .withDispatcher(original.dispatcher())
                 .withDeploy(Deploy.local());
@@ -48,7 +51,6 @@ final class VirtualSelectionHandler extends AbstractActor implements ChannelRegi
         if (!(channel instanceof VirtualChannel simulated)) {
             throw ((VirtualScheduler) getContext().getSystem().scheduler())
                     .world()
-                    .pendingErrors
                     .violation(NO_AGENT);
         }
         simulated.interest().register(actor, wanted);

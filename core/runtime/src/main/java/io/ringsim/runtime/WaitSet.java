@@ -1,43 +1,45 @@
 package io.ringsim.runtime;
 
 import java.util.ArrayDeque;
+import org.apiguardian.api.API;
 
 /** The wait set of one condition or monitor. Threads are notified in FIFO order. */
-final class WaitSet {
+@API(status = API.Status.INTERNAL)
+public final class WaitSet {
     private final ArrayDeque<Signal> expected = new ArrayDeque<>();
 
     /** A flag for one waiting thread, set when that thread is notified. */
-    static final class Signal {
+    public static final class Signal {
         private boolean isSignalled;
 
-        boolean isGiven() {
+        public boolean isGiven() {
             return isSignalled;
         }
     }
 
-    Signal expect() {
+    public Signal expect() {
         var signal = new Signal();
         expected.add(signal);
         return signal;
     }
 
-    void remove(Signal signal) {
+    public void remove(Signal signal) {
         expected.remove(signal);
     }
 
-    void signalOne() {
+    public void signalOne() {
         var first = expected.poll();
         if (first != null) {
             first.isSignalled = true;
         }
     }
 
-    void signalAll() {
+    public void signalAll() {
         expected.forEach(signal -> signal.isSignalled = true);
         expected.clear();
     }
 
-    int size() {
+    public int size() {
         return expected.size();
     }
 }

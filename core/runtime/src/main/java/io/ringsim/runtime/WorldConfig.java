@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueFactory;
+import io.ringsim.runtime.library.AkkaNames;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,12 +14,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import org.apiguardian.api.API;
 
 /**
  * Builds the configuration of a simulated actor system: the user's configuration, with Akka's scheduler, dispatchers
  * and provider replaced.
  */
-final class WorldConfig {
+@API(status = API.Status.INTERNAL)
+public final class WorldConfig {
+    /** Marks a dispatcher whose configured type was {@code PinnedDispatcher}. */
+    public static final String PINNED = "ringsim-pinned";
+
+    /** The package of the classes that Akka instantiates. They depend on this package, so they are named in strings. */
+    private static final String PACKAGE = WorldConfig.class.getPackageName() + ".provider.";
+
     private static final List<String> STOCK_TYPES = List.of("Dispatcher", "PinnedDispatcher");
     private static final List<String> LIBRARY_EXTENSIONS =
             List.of("akka.library-extensions", "akka.actor.typed.library-extensions");
@@ -32,13 +41,20 @@ final class WorldConfig {
 
     private WorldConfig() {}
 
+    /** The choice of an actor ref provider in Akka's {@code BootstrapSetup}. */
+    private static final class Selection extends ProviderSelection {
+        Selection(String className, boolean hasCluster) {
+            super(className, className, hasCluster);
+        }
+    }
+
     /** Returns the simulated cluster or remote provider that matches the configuration, or empty for a local system. */
     static Optional<ProviderSelection> provider(Config user) {
         return switch (user.hasPath(PROVIDER) ? user.getString(PROVIDER) : "local") {
             case "cluster", "akka.cluster.ClusterActorRefProvider" ->
-                Optional.of(new VirtualClusterActorRefProvider.Selection());
+                Optional.of(new Selection(PACKAGE + "VirtualClusterActorRefProvider", true));
             case "remote", "akka.remote.RemoteActorRefProvider" ->
-                Optional.of(new VirtualRemoteActorRefProvider.Selection());
+                Optional.of(new Selection(PACKAGE + "VirtualRemoteActorRefProvider", false));
             default -> Optional.empty();
         };
     }
@@ -59,7 +75,7 @@ final class WorldConfig {
 
     /** Returns the configuration for a system without remoting. */
     static Config local(Config user) {
-        return user.withValue(PROVIDER, ConfigValueFactory.fromAnyRef(VirtualActorRefProvider.class.getName()));
+        return user.withValue(PROVIDER, ConfigValueFactory.fromAnyRef(PACKAGE + "VirtualActorRefProvider"));
     }
 
     /**
@@ -159,9 +175,9 @@ final class WorldConfig {
             if (value instanceof ConfigObject deeper) {
                 replaceComponents(inner, deeper, overrides);
             } else if (key.equals("type") && STOCK_TYPES.contains(String.valueOf(value.unwrapped()))) {
-                overrides.put(inner, VirtualDispatcherConfigurator.class.getName());
+                overrides.put(inner, PACKAGE + "VirtualDispatcherConfigurator");
                 if ("PinnedDispatcher".equals(value.unwrapped()) && !path.isEmpty()) {
-                    overrides.put(path + "." + VirtualDispatcherConfigurator.PINNED, true);
+                    overrides.put(path + "." + PINNED, true);
                 }
             } else if (key.equals("class") || key.equals("store-actor-class")) {
                 PersistenceConfig.replace(path, value.unwrapped(), overrides);

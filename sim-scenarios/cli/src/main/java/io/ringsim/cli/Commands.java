@@ -33,7 +33,7 @@ import io.ringsim.cli.terminal.HelpText;
 import io.ringsim.cli.terminal.IoErrors;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.file.PluginJars;
-import io.ringsim.host.DataFormat;
+import io.ringsim.host.disk.DataFormat;
 import io.ringsim.input.BadInputException;
 import io.ringsim.input.Problem;
 import io.ringsim.plugin.PluginException;

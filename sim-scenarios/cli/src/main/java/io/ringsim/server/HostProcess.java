@@ -5,13 +5,13 @@ import akka.actor.CoordinatedShutdown;
 import akka.actor.setup.ActorSystemSetup;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
-import io.ringsim.host.HostDirectory;
 import io.ringsim.host.HostParts;
 import io.ringsim.host.NodeHooks;
 import io.ringsim.host.RingHost;
 import io.ringsim.host.cluster.ClusterFormation;
 import io.ringsim.host.cluster.GuardedClusterProvider;
 import io.ringsim.host.config.HostConfig;
+import io.ringsim.host.disk.HostDirectory;
 import io.ringsim.runtime.RealWorld;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -91,8 +91,8 @@ public final class HostProcess implements AutoCloseable {
     /** Starts a host, and runs a check after it has locked its data directory and before it binds any port. */
     public static HostProcess start(HostConfig config, Runnable check) throws IOException {
         var token = AdminToken.read(config.admin().tokenFile());
-        config.directories().check(config.settings()); // before a misplaced or empty first directory is claimed
-        var directory = HostDirectory.take(config.settings());
+        config.directories().check(config.settings().directorySettings()); // before a misplaced or empty first directory is claimed
+        var directory = HostDirectory.take(config.settings().directorySettings());
         var gcInspector = GcInspector.logging(config.gcLogThreshold(), config.gcWarnThreshold());
         try {
             check.run();

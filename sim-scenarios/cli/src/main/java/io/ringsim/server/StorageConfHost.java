@@ -47,6 +47,7 @@ import io.ringsim.data.TableOptions.Compression;
 import io.ringsim.host.HostSettings;
 import io.ringsim.host.config.HostConfig;
 import io.ringsim.host.config.OpenPorts;
+import io.ringsim.host.cql.ClientPorts;
 import io.ringsim.host.setting.Profile;
 import io.ringsim.input.BadInputException;
 import io.ringsim.input.Problems;
@@ -305,7 +306,7 @@ public final class StorageConfHost {
                 defaults);
         var tuning = base.settings().tuning();
         var settings = base.settings()
-                .with(new HostSettings.ClientPorts(clientAddress, conf.integer(THRIFT_PORT), admission))
+                .with(new ClientPorts(clientAddress, conf.integer(THRIFT_PORT), admission))
                 .with(ring(base.settings().ring()))
                 .with(engine(tuning.engine()))
                 .with(requests(tuning.requests()))

@@ -3,10 +3,10 @@ package io.ringsim.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.ringsim.host.HostMetrics;
 import io.ringsim.host.HostedNode;
 import io.ringsim.host.LiveRing;
 import io.ringsim.host.RingHost;
+import io.ringsim.host.metrics.HostMetrics;
 import io.ringsim.node.Mode;
 import io.ringsim.process.SimulatedHostsTest;
 import io.ringsim.ring.NodeId;

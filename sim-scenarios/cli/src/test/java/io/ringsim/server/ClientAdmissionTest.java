@@ -11,6 +11,7 @@ import io.ringsim.cql.server.CqlAccessSettings;
 import io.ringsim.host.HostSettings;
 import io.ringsim.host.RingHost;
 import io.ringsim.host.config.HostConfig;
+import io.ringsim.host.cql.ClientPorts;
 import io.ringsim.input.Problems;
 import io.ringsim.streaming.channel.Tls;
 import java.io.IOException;
@@ -42,7 +43,7 @@ class ClientAdmissionTest {
         int port = TestPorts.reserve();
         var store = TestHosts.createKeyStore(folder, PASSWORD);
         var host = settings(port, store);
-        var ports = new HostSettings.ClientPorts("127.0.0.1", port, admission(host));
+        var ports = new ClientPorts("127.0.0.1", port, admission(host));
         var kit = TestHosts.kit("shop");
         try {
             var ring = kit.spawn(RingHost.create(host.with(ports).withoutChannels()), DispatcherSelector.blocking());

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import io.ringsim.cli.CommandResult;
-import io.ringsim.host.DataFormat;
 import io.ringsim.host.HostQueries;
 import io.ringsim.host.RingHost;
+import io.ringsim.host.disk.DataFormat;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.storage.disk.Reserve;

@@ -27,6 +27,7 @@ import io.ringsim.host.HostSettings.RingSettings;
 import io.ringsim.host.HostedNode;
 import io.ringsim.host.Ring;
 import io.ringsim.host.RingHost;
+import io.ringsim.host.cql.ClientPorts;
 import io.ringsim.node.ClientCommand;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
@@ -131,7 +132,7 @@ class EmbeddingTest {
         var alone = HostSettings.of(settings(directory).ring(), "n", new Location("dc1", "r1"), 1, directory);
         var settings = alone.with(alone.joining().asSeed())
                 .with(alone.tuning().requests().withTimeout(TIMEOUT))
-                .with(new HostSettings.ClientPorts("127.0.0.1", port));
+                .with(new ClientPorts("127.0.0.1", port));
         var kit = TestHosts.kit("shop");
         try {
             var host = kit.spawn(RingHost.create(settings), DispatcherSelector.blocking());

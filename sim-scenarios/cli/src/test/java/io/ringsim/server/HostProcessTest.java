@@ -6,8 +6,8 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
-import io.ringsim.host.HostDirectory;
 import io.ringsim.host.config.HostConfig;
+import io.ringsim.host.disk.HostDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,6 +60,6 @@ class HostProcessTest {
     }
 
     private static HostDirectory takeDirectory(HostConfig config) throws IOException {
-        return HostDirectory.take(config.settings());
+        return HostDirectory.take(config.settings().directorySettings());
     }
 }

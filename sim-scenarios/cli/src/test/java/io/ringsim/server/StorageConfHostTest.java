@@ -12,8 +12,8 @@ import io.ringsim.data.ComparatorType;
 import io.ringsim.data.CompositeType;
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
-import io.ringsim.host.HostSettings;
 import io.ringsim.host.config.HostConfig;
+import io.ringsim.host.cql.ClientPorts;
 import io.ringsim.input.BadInputException;
 import io.ringsim.input.Problem;
 import io.ringsim.ring.Location;
@@ -131,7 +131,7 @@ class StorageConfHostTest {
         assertThat(settings.tuning().engine().commitLog().segmentSize()).isEqualTo(64 << 20);
         assertThat(host.akka().getString("akka.remote.artery.canonical.hostname"))
                 .isEqualTo("127.8.9.2");
-        assertThat(settings.clients()).contains(new HostSettings.ClientPorts("127.8.9.3", 9161));
+        assertThat(settings.clients()).contains(new ClientPorts("127.8.9.3", 9161));
         assertThat(settings.ring().schema().get(0).options().columnIndexSize()).isEqualTo(16 << 10);
         assertThat(settings.tuning().engine().memtables().bytes()).isEqualTo(32L << 20);
         assertThat(settings.tuning().engine().memtables().operations()).isEqualTo(512L << 10);
@@ -160,7 +160,7 @@ class StorageConfHostTest {
 
         assertThat(settings.ring().cluster()).isEqualTo("Test Cluster");
         assertThat(settings.joining().bootstrap()).isFalse();
-        assertThat(settings.clients()).contains(new HostSettings.ClientPorts("127.8.9.2", 9160));
+        assertThat(settings.clients()).contains(new ClientPorts("127.8.9.2", 9160));
         assertThat(host.akka().getStringList("ringsim.host.seeds")).containsExactly("127.8.9.1:7000");
         assertThat(settings.tuning().requests().writeRequestTimeout()).isEqualTo(Duration.ofSeconds(2));
         assertThat(engine.commitLog().segmentSize()).isEqualTo(128 << 20);

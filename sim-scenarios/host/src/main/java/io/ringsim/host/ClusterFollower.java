@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the steps that the {@link Reconciler} chooses for the one node of an embedded host, one at a time. It asks every
- * second, and after each step that has completed. {@link HostJoin} runs the steps of a node that has not joined yet.
+ * second, and after each step that has completed. {@code HostJoin} runs the steps of a node that has not joined yet.
  */
 final class ClusterFollower extends AbstractBehavior<ClusterFollower.Command> {
     sealed interface Command {}

@@ -5,6 +5,8 @@ import io.ringsim.host.cluster.FormationSettings;
 import io.ringsim.host.cluster.FoundingNode;
 import io.ringsim.host.cluster.FoundingProposal;
 import io.ringsim.host.cluster.FoundingState;
+import io.ringsim.host.disk.DirectoryKeeper;
+import io.ringsim.host.disk.HostDisks;
 import io.ringsim.metadata.Founding;
 import io.ringsim.operation.TokenChoice;
 import io.ringsim.ring.Endpoint;
@@ -16,10 +18,7 @@ import io.ringsim.runtime.Randomness;
 import io.ringsim.schema.Schema;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.storage.NodeRecordFile;
-import io.ringsim.storage.SnapshotFiles;
-import io.ringsim.storage.disk.Disk;
 import io.ringsim.storage.disk.Inventory;
-import io.ringsim.storage.disk.Reserve;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -154,40 +153,20 @@ final class FoundingNodes {
         return records(node).read().isMember();
     }
 
-    static boolean hasLeft(NodeRecord record) {
-        return record.stage() == NodeRecord.Stage.DECOMMISSIONED || record.stage() == NodeRecord.Stage.REMOVED;
-    }
-
     /**
      * Empties the disk of a node that was decommissioned or removed, and returns whether it was. The identities, the
      * reserve and the snapshots stay. The record goes last, so the next start repeats an interrupted deletion.
      */
     boolean deleteIfLeft(NodeId node) throws IOException {
-        if (!hasLeft(records(node).read())) {
+        if (!records(node).read().hasLeft()) {
             return false;
         }
         var disk = disks.of(node).disk();
         Inventory.delete(disk);
-        deleteData(disk, "");
+        DirectoryKeeper.deleteData(disk, "");
         disk.delete(NodeRecordFile.NAME);
         disk.syncDirectory("");
         return true;
-    }
-
-    static void deleteData(Disk disk, String directory) throws IOException {
-        for (var name : disk.list(directory)) {
-            var path = (directory.isEmpty() ? "" : directory + "/") + name.replace("/", "");
-            if (name.endsWith("/") && !path.equals(Reserve.DIRECTORY) && !path.equals(SnapshotFiles.ROOT)) {
-                deleteData(disk, path);
-            }
-            boolean isKept = name.endsWith("/")
-                    ? !disk.list(path).isEmpty()
-                    : path.equals(NodeRecordFile.NAME) || name.startsWith(DirectoryIdentities.PREFIX);
-            if (!isKept) {
-                disk.delete(path);
-            }
-        }
-        disk.syncDirectory(directory);
     }
 
     /** Returns whether no node has begun to join a ring. */

@@ -36,8 +36,19 @@ import io.ringsim.host.RingHost.State;
 import io.ringsim.host.RingHost.StopNode;
 import io.ringsim.host.RingHost.Watch;
 import io.ringsim.host.cluster.ClusterFormation;
+import io.ringsim.host.config.HostConfig;
+import io.ringsim.host.cql.CqlListener;
+import io.ringsim.host.cql.CqlListeners;
+import io.ringsim.host.cql.PeerWait;
+import io.ringsim.host.disk.DirectoryKeeper;
+import io.ringsim.host.disk.HostDisks;
 import io.ringsim.host.follow.Following;
 import io.ringsim.host.follow.RepairSchedule;
+import io.ringsim.host.metrics.HostStreams;
+import io.ringsim.host.schema.SchemaFile;
+import io.ringsim.host.schema.SchemaFileUpdater;
+import io.ringsim.host.topology.HostJoin;
+import io.ringsim.host.topology.HostLeave;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.node.NodeSettings;
@@ -73,6 +84,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * The actor that runs a host's nodes, and implements {@link RingHost.Command}. It is the guardian of a process, or the
@@ -195,7 +207,7 @@ final class HostActor extends AbstractBehavior<Command> {
         this.settings = settings;
         this.supervisor = supervisor;
         this.disks = parts.disks();
-        this.directories = new DirectoryKeeper(settings, disks, system);
+        this.directories = new DirectoryKeeper(settings.directorySettings(), disks, system, LoggerFactory.getLogger(RingHost.class));
         directories.syncCommitLogs();
         directories.forgetIfAccepted();
         this.hooks = parts.nodes();
@@ -214,12 +226,11 @@ final class HostActor extends AbstractBehavior<Command> {
         this.follower = following.map(rules -> context.spawn(
                 ClusterFollower.create(context.getSelf(), settings.name(), rules.repairs(), observer(rules)),
                 "follower"));
-        this.schemaFile =
-                SchemaFileUpdater.create(system, settings).map(updater -> context.spawn(updater, "schema-file"));
+        this.schemaFile = spawnSchemaFileUpdater(context, settings);
         var opened = context.messageAdapter(CqlListener.ListenerState.class, ListenerChanged::new);
         this.listeners = settings.clients()
                 .map(ports ->
-                        new CqlListeners(context, settings.ring().cluster(), ports, layer.hosts(), parts, opened));
+                        new CqlListeners(context, settings.ring().cluster(), ports, layer.hosts(), parts.cql(), parts.interceptor(), opened));
         boolean isWholeRing = !HostLinks.hasArtery(system);
         this.founders = new FoundingNodes(
                 settings,
@@ -277,6 +288,20 @@ final class HostActor extends AbstractBehavior<Command> {
                 .onSignal(Terminated.class, this::onTerminated)
                 .onSignal(PostStop.class, stop -> onPostStop())
                 .build();
+    }
+
+    /** Starts the updater if the host was configured from a {@code storage-conf.xml}. */
+    private static Optional<ActorRef<SchemaFileUpdater.Command>> spawnSchemaFileUpdater(
+            ActorContext<?> context, HostSettings settings) {
+        var config = context.getSystem().settings().config();
+        if (!config.hasPath(HostConfig.STORAGE_CONF)) {
+            return Optional.empty();
+        }
+        var ring = settings.ring();
+        var fractions = settings.tuning().engine().limits().cacheFractions();
+        var file = new SchemaFile(ring.keyspaces(), ring.schema(), fractions);
+        return Optional.of(context.spawn(
+                SchemaFileUpdater.create(config.getString(HostConfig.STORAGE_CONF), file), "schema-file"));
     }
 
     private ClusterObserver observer(Following rules) {
@@ -510,7 +535,7 @@ final class HostActor extends AbstractBehavior<Command> {
                                     candidates,
                                     new HostJoin.Setup(
                                             settings.joining().retry(),
-                                            following.map(this::observer),
+                                            following.map(this::observer).map(observer -> observer::observe),
                                             supervisor.isPresent(),
                                             attempt)),
                             "ring-join");

@@ -16,6 +16,9 @@ import io.ringsim.host.HostSettings.DiskWarnings;
 import io.ringsim.host.HostSettings.Joining;
 import io.ringsim.host.HostSettings.RingSettings;
 import io.ringsim.host.cluster.SeedList;
+import io.ringsim.host.cql.ClientPorts;
+import io.ringsim.host.disk.DataDirectories;
+import io.ringsim.host.disk.DirectorySettings;
 import io.ringsim.host.follow.Following;
 import io.ringsim.host.follow.RepairSchedule;
 import io.ringsim.host.security.UsersFile;
@@ -131,10 +134,6 @@ public final class HostKeys {
                 .map(host -> host + "-" + address.getPort().orElse(0))
                 .orElse(system.name())
                 .replaceAll("[^A-Za-z0-9_.-]", "_");
-    }
-
-    static boolean isName(String host) {
-        return host.matches("[A-Za-z0-9_.-]+");
     }
 
     /** Reports unknown keys. An empty default, such as {@code replace}, is a map with names of the user's choice. */
@@ -359,7 +358,7 @@ public final class HostKeys {
         read(LongAbsence.KEY, LongAbsence.Policy.WITHHOLD, LongAbsence::policy, "use withhold, refuse or warn");
         var configured = text("name");
         var name = configured.isEmpty() ? application.map(HostKeys::defaultName).orElse("") : configured;
-        boolean isName = isName(name);
+        boolean isName = DirectorySettings.isHostName(name);
         if (!isName) {
             invalid("name", "'" + name + "' is not a valid host name", "use letters, digits, '.', '_' or '-'");
         }
@@ -373,7 +372,7 @@ public final class HostKeys {
         var admission = CqlAccessSettings.of(users()).withTls(new TlsKeys(this, "cql-tls").ofClients());
         var hostSettings = (clients == 0
                         ? settings
-                        : settings.with(new HostSettings.ClientPorts(bindAddress(), clients, admission)))
+                        : settings.with(new ClientPorts(bindAddress(), clients, admission)))
                 .with(joining(settings.nodes().keySet()))
                 .with(tuning())
                 .with(warnings())

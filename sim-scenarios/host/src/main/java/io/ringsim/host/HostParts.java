@@ -7,6 +7,8 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AskPattern;
 import io.ringsim.client.RequestListener;
 import io.ringsim.cql.server.Interceptor;
+import io.ringsim.host.cql.CqlHooks;
+import io.ringsim.host.disk.HostDisks;
 import io.ringsim.network.Network;
 import io.ringsim.operation.Operation;
 import io.ringsim.ring.NodeId;

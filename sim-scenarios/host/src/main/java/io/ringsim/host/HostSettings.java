@@ -4,8 +4,9 @@ import akka.actor.typed.ActorSystem;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.ringsim.coordinator.CoordinatorSettings;
-import io.ringsim.cql.server.CqlAccessSettings;
 import io.ringsim.data.TableMetadata;
+import io.ringsim.host.cql.ClientPorts;
+import io.ringsim.host.disk.DirectorySettings;
 import io.ringsim.host.setting.Profile;
 import io.ringsim.host.setting.Tuning;
 import io.ringsim.operation.OperationSettings;
@@ -195,30 +196,6 @@ public record HostSettings(
         }
     }
 
-    /**
-     * The ports on which the nodes of a host accept CQL clients. Immutable.
-     *
-     * @param bindAddress the address to listen on; clients are given the host's cluster address
-     * @param first the port of the host's first node, the same on all hosts. The other nodes use the following ports,
-     *     by the number at the end of their names. With 0, each node takes any free port, which other hosts cannot
-     *     report to clients
-     * @param admission the authentication, TLS and limits for clients
-     */
-    @API(status = API.Status.INTERNAL)
-    public record ClientPorts(
-            String bindAddress,
-            int first,
-            @API(status = API.Status.INTERNAL) CqlAccessSettings admission) {
-        /**
-         * Creates ports without authentication or TLS.
-         *
-         * @param first the port of the host's first node, or 0 for any free ports
-         */
-        public ClientPorts(String bindAddress, int first) {
-            this(bindAddress, first, CqlAccessSettings.OPEN);
-        }
-    }
-
     /** Copies the maps into unmodifiable ones. */
     public HostSettings {
         nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
@@ -276,6 +253,14 @@ public record HostSettings(
         return nodes.isEmpty() ? "" : nodes.firstKey().value().replaceFirst("-\\d+$", "");
     }
 
+    /** {@return the settings that the host's directories are checked against} */
+    @API(status = API.Status.INTERNAL)
+    public DirectorySettings directorySettings() {
+        var placed = new TreeMap<NodeId, Location>(nodes.comparator());
+        nodes.keySet().forEach(node -> placed.put(node, locations.getOrDefault(node, location)));
+        return new DirectorySettings(name(), ring.cluster(), ring.partitioner(), directory, placed);
+    }
+
     /**
      * Returns a copy with other nodes, which choose their tokens and have the host's location.
      *
@@ -285,7 +270,7 @@ public record HostSettings(
      *     '.', '_' and '-'
      */
     public HostSettings withNodes(String host, int count) {
-        if (count < 1 || !HostKeys.isName(host)) {
+        if (count < 1 || !DirectorySettings.isHostName(host)) {
             throw new IllegalArgumentException(
                     "a host needs a name of letters, digits, '.', '_' and '-', and at least one node, not '" + host
                             + "' and " + count);

@@ -22,6 +22,10 @@ import io.ringsim.host.HostActor.Run;
 import io.ringsim.host.RingHost.Command;
 import io.ringsim.host.RingHost.CommandWithOutcome;
 import io.ringsim.host.cluster.LinesFile;
+import io.ringsim.host.disk.DirectoryIdentities;
+import io.ringsim.host.disk.HostDirectory;
+import io.ringsim.host.disk.HostDisks;
+import io.ringsim.host.disk.SimulatedHostDisks;
 import io.ringsim.operation.Operation;
 import io.ringsim.probe.Probe;
 import io.ringsim.spi.BlockingIo;
@@ -279,7 +283,7 @@ final class HostSupervisor {
             if (refusal.isPresent()) {
                 return fail(settings, refusal.get());
             }
-            DirectoryIdentities.check(settings, setup.disks());
+            DirectoryIdentities.check(settings.directorySettings(), setup.disks());
             return spawnHost(setup);
         } catch (IOException unusable) {
             return fail(settings, String.valueOf(unusable.getMessage()));
@@ -305,9 +309,9 @@ final class HostSupervisor {
             settings = settings.withoutChannels(); // they use blocking sockets
         }
         if (simulated.isPresent() || isInMemory) {
-            HostDirectory.claim(settings, disks);
+            HostDirectory.claim(settings.directorySettings(), disks);
         } else {
-            lock = Optional.of(HostDirectory.take(settings));
+            lock = Optional.of(HostDirectory.take(settings.directorySettings()));
         }
 
         if (hasDefaultName && stored.isEmpty()) {

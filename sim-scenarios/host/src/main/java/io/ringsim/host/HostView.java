@@ -1,6 +1,7 @@
 package io.ringsim.host;
 
 import akka.actor.typed.ActorRef;
+import io.ringsim.host.metrics.HostMetrics;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;

@@ -9,6 +9,8 @@ import io.ringsim.client.RequestListener;
 import io.ringsim.cql.system.DescribeExecution;
 import io.ringsim.data.TableId;
 import io.ringsim.gossip.cluster.ClusterLayer;
+import io.ringsim.host.disk.HostDisks;
+import io.ringsim.host.metrics.HostMetrics;
 import io.ringsim.metadata.MetadataStep;
 import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.network.Network;

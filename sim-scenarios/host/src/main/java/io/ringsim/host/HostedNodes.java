@@ -1,6 +1,8 @@
 package io.ringsim.host;
 
 import akka.actor.typed.ActorRef;
+import io.ringsim.host.metrics.HostMetrics;
+import io.ringsim.host.topology.HostJoin;
 import io.ringsim.metadata.RingFormat;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;

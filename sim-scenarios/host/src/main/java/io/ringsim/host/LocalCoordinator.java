@@ -39,7 +39,7 @@ final class LocalCoordinator {
     private static final Logger LOG = LoggerFactory.getLogger(Ring.class);
     private static final ThrottledLog BUGS = new ThrottledLog(LOG::error);
 
-    /** How long a new coordinator waits for peers that are down before it serves, as in {@link PeerWait}. */
+    /** How long a new coordinator waits for peers that are down before it serves, as in {@code PeerWait}. */
     private static final Duration PEER_TIMEOUT = Duration.ofSeconds(10);
 
     private static final int KEY_BYTES_MAX = 0xFFFF;

@@ -7,6 +7,7 @@ import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.host.cluster.ClusterFormation.Absent;
 import io.ringsim.host.cluster.LinesFile;
+import io.ringsim.host.disk.HostDisks;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;

@@ -1,19 +1,18 @@
 package io.ringsim.host;
 
 import akka.actor.typed.ActorSystem;
-import io.ringsim.host.cluster.LinesFile;
+import io.ringsim.host.disk.AddedNodes;
+import io.ringsim.host.disk.HostDisks;
 import io.ringsim.node.Launch.TokenOrigin;
 import io.ringsim.node.NodeSettings;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Join;
 import io.ringsim.operation.JoinRequest;
-import io.ringsim.operation.OperationKind;
 import io.ringsim.operation.Replace;
 import io.ringsim.operation.TokenChoice;
 import io.ringsim.ring.Improvement;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
-import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.Token;
 import io.ringsim.runtime.Randomness;
@@ -24,20 +23,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Creates the settings and the join request for each node of a host. */
 final class NodeStartup {
-    /**
-     * The file with one line for each added node: its request, datacenter, rack and tokens, separated by tabs. The request is
-     * {@code NAME} for a bootstrap, {@code NAME join}, or {@code NAME replace DEAD}.
-     */
-    private static final String ADDED = "added-nodes";
-
-    private static final int TOKENS_FROM = 3;
-
     private final HostSettings settings;
     private final HostDisks disks;
     private final RingView emptyRing;
@@ -50,7 +40,7 @@ final class NodeStartup {
         this.settings = settings;
         this.emptyRing = RingView.empty(settings.ring().partitioner());
         this.random = Randomness.of(system, "tokens");
-        for (var node : addedNodes(settings, disks)) {
+        for (var node : AddedNodes.read(settings.directorySettings(), disks)) {
             var stage = new NodeRecordFile(
                             disks.of(node.node()).disk(), settings.ring().partitioner())
                     .read()
@@ -58,22 +48,6 @@ final class NodeStartup {
             if (stage == NodeRecord.Stage.IN_PROGRESS || stage == NodeRecord.Stage.COMPLETED) {
                 added.put(node.node(), withTokens(node));
             }
-        }
-    }
-
-    /** Returns the nodes that were added to the host while it ran, and that the settings do not list. */
-    static List<JoinRequest> addedNodes(HostSettings settings, HostDisks disks) throws IOException {
-        try {
-            return new LinesFile(disks.ofHost(), ADDED)
-                    .read().stream()
-                            .map(line -> parse(line, settings.ring().partitioner()))
-                            .filter(node -> !settings.nodes().containsKey(node.node()))
-                            .toList();
-        } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
-            throw new DataFormat.Unsupported(
-                    settings.directory().resolve(ADDED)
-                            + " is malformed; restore it from a backup, or delete it if no node was added to the running host",
-                    malformed);
         }
     }
 
@@ -92,8 +66,7 @@ final class NodeStartup {
     void add(JoinRequest request) throws IOException {
         var next = new TreeMap<>(added);
         next.put(request.node(), request);
-        new LinesFile(disks.ofHost(), ADDED)
-                .write(next.values().stream().map(NodeStartup::line).toList());
+        AddedNodes.write(disks, next.values());
         added.putAll(next);
     }
 
@@ -111,34 +84,6 @@ final class NodeStartup {
         return request instanceof Join
                 ? new Join(node, request.location(), tokens, allocation)
                 : new Bootstrap(node, request.location(), tokens, allocation);
-    }
-
-    private static String line(JoinRequest request) {
-        var head = new StringJoiner(" ").add(request.node().value());
-        if (!(request instanceof Bootstrap)) {
-            head.add(request.name());
-        }
-        request.dead().ifPresent(dead -> head.add(dead.value()));
-        var line = new StringJoiner("\t")
-                .add(head.toString())
-                .add(request.location().datacenter())
-                .add(request.location().rack());
-        request.tokens().forEach(token -> line.add(token.toString()));
-        return line.toString();
-    }
-
-    private static JoinRequest parse(String line, Partitioner partitioner) {
-        var fields = List.of(line.split("\t", -1));
-        var head = List.of(fields.get(0).split(" ", -1));
-        var node = new NodeId(head.get(0));
-        var location = new Location(fields.get(1), fields.get(2));
-        var tokens = fields.stream().skip(TOKENS_FROM).map(partitioner::parse).toList();
-        if (head.size() == 1) {
-            return new Bootstrap(node, location, tokens);
-        }
-        return head.get(1).equals(OperationKind.JOIN.toString())
-                ? new Join(node, location, tokens)
-                : new Replace(node, new NodeId(head.get(2)), location);
     }
 
     Location locationOf(NodeId node) {

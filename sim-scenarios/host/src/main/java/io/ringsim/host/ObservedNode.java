@@ -1,6 +1,8 @@
 package io.ringsim.host;
 
 import io.ringsim.gossip.GossipState;
+import io.ringsim.host.metrics.HostMetrics;
+import io.ringsim.host.metrics.HostStreams;
 import io.ringsim.node.Node;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;

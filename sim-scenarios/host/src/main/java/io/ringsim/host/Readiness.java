@@ -1,6 +1,7 @@
 package io.ringsim.host;
 
 import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.host.metrics.HostMetrics;
 import io.ringsim.metadata.Voter;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;

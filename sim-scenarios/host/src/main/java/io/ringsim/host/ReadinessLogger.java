@@ -10,6 +10,8 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
 import io.ringsim.host.config.HostConfig;
+import io.ringsim.host.disk.HostDisks;
+import io.ringsim.host.schema.SchemaDrift;
 import io.ringsim.network.remote.Hosts;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
@@ -147,7 +149,7 @@ final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
                         .isPresent()) {
             return;
         }
-        var now = new ArrayList<>(SchemaDrift.between(settings.ring(), node.schema(), isEmbedded));
+        var now = new ArrayList<>(SchemaDrift.between(settings.ring().keyspaces(), settings.ring().schema(), node.schema(), isEmbedded));
         if (isEmbedded && HostLinks.hasArtery(system)) {
             now.addAll(MemberPlacement.warnings(node.knowledge(), hosts));
         }

@@ -17,6 +17,7 @@ import io.ringsim.cql.type.CqlValue;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.TableId;
 import io.ringsim.host.GatewayMessage.Call;
+import io.ringsim.host.disk.HostDisks;
 import io.ringsim.ring.RingEvent;
 import io.ringsim.spi.SerializationCheck;
 import java.time.Duration;

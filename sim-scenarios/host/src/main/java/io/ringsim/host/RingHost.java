@@ -6,6 +6,8 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
+import io.ringsim.host.cql.ClientPorts;
+import io.ringsim.host.metrics.HostMetrics;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Join;
@@ -582,7 +584,7 @@ public final class RingHost {
 
     /** Compares all settings but the ports, whose TLS contexts have no equality. */
     boolean has(HostSettings other) {
-        var ports = new HostSettings.ClientPorts("", 0);
+        var ports = new ClientPorts("", 0);
         return settings.withoutChannels()
                 .with(ports)
                 .equals(other.withoutChannels().with(ports));

@@ -1,6 +1,8 @@
 package io.ringsim.host;
 
 import io.ringsim.data.Amounts;
+import io.ringsim.host.disk.HostDisks;
+import io.ringsim.host.metrics.HostMetrics;
 import io.ringsim.ring.NodeId;
 import io.ringsim.storage.disk.Reserve;
 import java.util.ArrayList;

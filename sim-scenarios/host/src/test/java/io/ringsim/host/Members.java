@@ -9,6 +9,7 @@ import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
 import com.typesafe.config.ConfigFactory;
 import io.ringsim.host.RingException.Kind;
+import io.ringsim.host.disk.SimulatedHostDisks;
 import io.ringsim.runtime.Simulation;
 import java.math.BigInteger;
 import java.nio.file.Path;

@@ -19,6 +19,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigParseOptions;
 import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.host.disk.SimulatedHostDisks;
 import io.ringsim.metadata.Voter;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;

@@ -2,6 +2,8 @@ package io.ringsim.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.host.metrics.HostMetrics;
+import io.ringsim.host.metrics.HostStreams;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.RingKnowledge;

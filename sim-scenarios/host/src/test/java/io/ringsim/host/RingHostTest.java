@@ -19,6 +19,7 @@ import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.Row;
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
+import io.ringsim.host.disk.HostDisks;
 import io.ringsim.node.ClientCommand;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Bootstrap;

@@ -9,6 +9,7 @@ import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Join;
 import akka.stream.javadsl.Sink;
 import com.typesafe.config.ConfigFactory;
+import io.ringsim.host.disk.HostDirectory;
 import io.ringsim.streaming.channel.DataChannelSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,11 +48,11 @@ class RingRestartTest {
                 await(orders.put("key " + round, "tea", QUORUM));
                 assertThat(await(orders.scan(QUORUM).runWith(Sink.seq(), system)))
                         .hasSize(round + 1);
-                assertThatThrownBy(() -> HostDirectory.take(settings)).hasMessageContaining("locked");
+                assertThatThrownBy(() -> HostDirectory.take(settings.directorySettings())).hasMessageContaining("locked");
                 await(host.stop());
             }
 
-            HostDirectory.take(settings).close();
+            HostDirectory.take(settings.directorySettings()).close();
             kit.createTestProbe().awaitAssert(TIMEOUT, () -> {
                 assertThat(Pattern.compile("-> (ring\\S*|flow-\\S*(?i:unfold)\\S*)")
                                 .matcher(system.printTree())

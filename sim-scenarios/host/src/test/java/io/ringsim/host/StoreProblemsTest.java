@@ -2,6 +2,9 @@ package io.ringsim.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.host.disk.DataDirectories;
+import io.ringsim.host.disk.HostDisks;
+import io.ringsim.host.metrics.HostMetrics;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;

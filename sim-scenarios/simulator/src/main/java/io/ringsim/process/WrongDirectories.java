@@ -1,9 +1,9 @@
 package io.ringsim.process;
 
 import io.ringsim.hardware.UnreadableDiskException;
-import io.ringsim.host.DirectoryIdentities;
-import io.ringsim.host.HostDisks;
 import io.ringsim.host.HostSettings;
+import io.ringsim.host.disk.DirectoryIdentities;
+import io.ringsim.host.disk.HostDisks;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.storage.disk.Disk;
@@ -71,7 +71,7 @@ public final class WrongDirectories {
     /** Returns the error with which {@code ringsim node} would exit on these disks. */
     static Optional<String> refusal(HostSettings settings, HostDisks disks) {
         try {
-            DirectoryIdentities.check(settings, disks);
+            DirectoryIdentities.check(settings.directorySettings(), disks);
             return Optional.empty();
         } catch (IOException refused) {
             return Optional.of(String.valueOf(refused.getMessage()));

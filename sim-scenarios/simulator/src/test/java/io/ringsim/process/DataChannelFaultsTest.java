@@ -3,8 +3,8 @@ package io.ringsim.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import io.ringsim.host.HostMetrics;
 import io.ringsim.host.config.HostConfig;
+import io.ringsim.host.metrics.HostMetrics;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.SimulationSettings;
 import java.io.IOException;

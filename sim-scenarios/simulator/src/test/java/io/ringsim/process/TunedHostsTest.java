@@ -2,7 +2,7 @@ package io.ringsim.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringsim.host.HostMetrics;
+import io.ringsim.host.metrics.HostMetrics;
 import io.ringsim.runtime.SimulationSettings;
 import java.time.Duration;
 import java.util.List;

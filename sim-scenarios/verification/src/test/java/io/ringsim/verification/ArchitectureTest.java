@@ -137,8 +137,8 @@ class ArchitectureTest {
 
     @Test
     void theTwoTopologyProtocolsDoNotKnowEachOther() {
-        var logged = "io\\.ringsim\\.operation\\.Logged.*";
-        var gossiped = "io\\.ringsim\\.operation\\.Gossiped.*";
+        var logged = "io\\.ringsim\\.operation\\.logged\\..*";
+        var gossiped = "io\\.ringsim\\.operation\\.gossiped\\..*";
         noClasses()
                 .that()
                 .haveNameMatching(logged)
@@ -346,7 +346,9 @@ class ArchitectureTest {
     void everyHandlerOfAProtocolNamesEachOfItsMessages() {
         var named = new TreeMap<String, Set<String>>();
         for (var ours : OURS) {
-            named.computeIfAbsent(ours.getPackageName(), any -> new TreeSet<>()).addAll(named(ours));
+            // The steps of an operation's actor span several packages. The services are separate actors.
+            var handler = ours.getPackageName().replaceFirst("(?<=\\.operation)\\.(?!service).*", "");
+            named.computeIfAbsent(handler, any -> new TreeSet<>()).addAll(named(ours));
         }
         var unhandled = new TreeSet<String>();
         for (var protocol : OURS) {

@@ -16,6 +16,7 @@ import io.ringsim.host.HostSettings;
 import io.ringsim.host.Ring;
 import io.ringsim.host.RingHost;
 import io.ringsim.host.Table;
+import io.ringsim.host.cql.ClientPorts;
 import io.ringsim.operation.Operation;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
@@ -55,7 +56,7 @@ public record EmbeddingBench(TimeBudget budget) implements Bench {
                         .withNodes("n", NODES)
                         .withDirectory(folder.path())
                         .withLocation(new Location("datacenter1", "rack1"))
-                        .with(new HostSettings.ClientPorts("127.0.0.1", 0)));
+                        .with(new ClientPorts("127.0.0.1", 0)));
                 var contacts = contactPoints(system, host);
                 try (var driver = new CqlLoad(contacts, NODES)) {
                     var table = ring.table("ringsim_bench.rows", Codec.longs(), Codec.bytes());

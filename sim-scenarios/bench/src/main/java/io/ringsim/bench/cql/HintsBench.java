@@ -7,10 +7,11 @@ import io.ringsim.bench.harness.BenchFolder;
 import io.ringsim.bench.harness.BenchResult;
 import io.ringsim.bench.harness.BenchScale;
 import io.ringsim.client.RequestListener;
-import io.ringsim.host.HostDisks;
 import io.ringsim.host.HostParts;
 import io.ringsim.host.HostSettings;
 import io.ringsim.host.RingHost;
+import io.ringsim.host.cql.ClientPorts;
+import io.ringsim.host.disk.HostDisks;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
@@ -68,7 +69,7 @@ public final class HintsBench implements Bench {
         try (var folder = BenchFolder.fresh("hints")) {
             var ring = new HostSettings.RingSettings("bench", Partitioner.MURMUR3, List.of(), List.of());
             var settings = HostSettings.of(ring, "n", new Location("datacenter1", "rack1"), NODES, folder.path())
-                    .with(new HostSettings.ClientPorts("127.0.0.1", 0));
+                    .with(new ClientPorts("127.0.0.1", 0));
             var backlog = new Backlog();
             var system = ActorSystem.create(
                     HostParts.of(HostDisks.in(folder.path()), backlog).host(settings), "bench");

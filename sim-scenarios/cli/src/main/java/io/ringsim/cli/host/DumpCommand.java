@@ -4,7 +4,7 @@ import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.data.Amounts;
-import io.ringsim.host.DataFormat;
+import io.ringsim.host.disk.DataFormat;
 import io.ringsim.input.BadInputException;
 import io.ringsim.runtime.RealWorld;
 import io.ringsim.storage.NodeRecordFile;

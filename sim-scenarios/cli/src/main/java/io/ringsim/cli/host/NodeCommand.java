@@ -7,8 +7,8 @@ import io.ringsim.cli.terminal.Interrupt;
 import io.ringsim.cli.terminal.Ports;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.data.Amounts;
-import io.ringsim.host.DataFormat;
 import io.ringsim.host.config.HostConfig;
+import io.ringsim.host.disk.DataFormat;
 import io.ringsim.input.BadInputException;
 import io.ringsim.runtime.RealWorld;
 import io.ringsim.server.HostProcess;
@@ -152,7 +152,7 @@ public final class NodeCommand implements Callable<Integer> {
         shell.warn(read.warnings());
         if (check) {
             try {
-                read.directories().check(read.settings());
+                read.directories().check(read.settings().directorySettings());
             } catch (IOException refused) {
                 throw new UncheckedIOException(refused.getMessage(), refused);
             }

@@ -3,7 +3,7 @@ package io.ringsim.cli.host;
 import io.ringsim.cql.ddl.SchemaCatalog;
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
-import io.ringsim.host.DataDirectories;
+import io.ringsim.host.disk.DataDirectories;
 import io.ringsim.schema.Schema;
 import io.ringsim.storage.NodeRecordFile;
 import io.ringsim.storage.disk.RealDisk;

@@ -7,7 +7,7 @@ import io.ringsim.cli.terminal.IoErrors;
 import io.ringsim.cli.terminal.Ports;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cql.server.Passwords;
-import io.ringsim.host.DataFormat;
+import io.ringsim.host.disk.DataFormat;
 import io.ringsim.host.local.EmbeddedRing;
 import io.ringsim.host.local.RingLayout;
 import io.ringsim.host.security.UsersFile;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.cli.CommandResult;
 import io.ringsim.cql.server.Passwords;
-import io.ringsim.host.DataDirectories;
+import io.ringsim.host.disk.DataDirectories;
 import io.ringsim.host.local.EmbeddedRing;
 import io.ringsim.host.local.RingLayout;
 import io.ringsim.ring.NodeId;

@@ -7,7 +7,7 @@ import io.ringsim.cli.Commands;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.Terminal;
-import io.ringsim.host.DataFormat;
+import io.ringsim.host.disk.DataFormat;
 import io.ringsim.run.RingRunner;
 import io.ringsim.server.HostLogs;
 import io.ringsim.storage.disk.NoSpaceLeftException;

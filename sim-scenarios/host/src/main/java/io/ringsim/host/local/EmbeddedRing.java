@@ -30,15 +30,16 @@ import io.ringsim.cql.system.CqlClusterInfo;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
-import io.ringsim.host.CqlHooks;
-import io.ringsim.host.DataFormat;
-import io.ringsim.host.DirectoryIdentities;
-import io.ringsim.host.HostDirectory;
-import io.ringsim.host.HostDisks;
 import io.ringsim.host.HostQueries;
 import io.ringsim.host.HostSettings;
 import io.ringsim.host.HostedNode;
 import io.ringsim.host.RingHost;
+import io.ringsim.host.cql.ClientPorts;
+import io.ringsim.host.cql.CqlHooks;
+import io.ringsim.host.disk.DataFormat;
+import io.ringsim.host.disk.DirectoryIdentities;
+import io.ringsim.host.disk.HostDirectory;
+import io.ringsim.host.disk.HostDisks;
 import io.ringsim.host.setting.Profile;
 import io.ringsim.host.setting.Tuning;
 import io.ringsim.node.Mode;
@@ -156,11 +157,11 @@ public final class EmbeddedRing implements AutoCloseable {
         this.login = users.stream().findFirst().map(user -> new Login(user, users, 0));
         var disks = directory.map(HostDisks::in).orElseGet(HostDisks::inMemory);
         var parts = faults.decorate(disks, requests, statements);
-        var ports = new HostSettings.ClientPorts(
+        var ports = new ClientPorts(
                 InetAddress.getLoopbackAddress().getHostAddress(), 0, CqlAccessSettings.of(passwords));
         this.settings = settings(layout, directory.orElse(Path.of("memory")), ports);
-        HostDirectory.checkFiles(settings, disks);
-        DirectoryIdentities.check(settings, disks);
+        HostDirectory.checkFiles(settings.directorySettings(), disks);
+        DirectoryIdentities.check(settings.directorySettings(), disks);
         this.lastNumber = disks.nodes().stream()
                 .filter(node -> node.value().matches("n\\d{1,4}"))
                 .mapToInt(EmbeddedRing::numberOf)
@@ -193,7 +194,7 @@ public final class EmbeddedRing implements AutoCloseable {
         }
     }
 
-    private static HostSettings settings(RingLayout layout, Path directory, HostSettings.ClientPorts ports) {
+    private static HostSettings settings(RingLayout layout, Path directory, ClientPorts ports) {
         var tokens = new TreeMap<NodeId, List<Token>>();
         var locations = new TreeMap<NodeId, Location>();
         var ring = layout.initialRing(EmbeddedRing::idOf);

@@ -1,7 +1,7 @@
 package io.ringsim.host.local;
 
-import io.ringsim.host.HostDisks;
 import io.ringsim.host.cluster.LinesFile;
+import io.ringsim.host.disk.HostDisks;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ringsim.host.HostDirectory;
 import io.ringsim.host.HostKeys;
+import io.ringsim.host.disk.HostDirectory;
 import io.ringsim.host.setting.Tuning;
 import io.ringsim.input.BadInputException;
 import io.ringsim.input.Problem;
@@ -401,14 +401,14 @@ class HostConfigTest {
         var mine = read(text.formatted("Mine", folder.resolve("data"))).settings();
         var yours = read(text.formatted("Yours", folder.resolve("data"))).settings();
 
-        HostDirectory.take(mine).close();
+        HostDirectory.take(mine.directorySettings()).close();
 
         assertThatExceptionOfType(IOException.class)
-                .isThrownBy(() -> HostDirectory.take(yours))
+                .isThrownBy(() -> HostDirectory.take(yours.directorySettings()))
                 .withMessageContaining("belongs to the ring [Mine, Murmur3Partitioner]");
-        try (var taken = HostDirectory.take(mine)) {
+        try (var taken = HostDirectory.take(mine.directorySettings())) {
             assertThatExceptionOfType(IOException.class)
-                    .isThrownBy(() -> HostDirectory.take(mine))
+                    .isThrownBy(() -> HostDirectory.take(mine.directorySettings()))
                     .withMessageContaining("is already locked by this process");
             assertThat(taken).isNotNull();
         }
@@ -419,7 +419,7 @@ class HostConfigTest {
         var text = "ringsim.host { name = h1, nodes = 2, rack = r1, seeds = [\"127.0.0.1:1\"], data-directory = \""
                 + folder.resolve("data") + "\" }\nringsim.host.";
         var settings = read(text + "rack = r1").settings();
-        HostDirectory.take(settings).close();
+        HostDirectory.take(settings.directorySettings()).close();
         var member =
                 new Endpoint(new NodeId("h1-2"), settings.location(), 1, 0, Status.NORMAL, List.of(), List.of(), "", 0);
         new NodeRecordFile(
@@ -427,12 +427,12 @@ class HostConfigTest {
                         settings.ring().partitioner())
                 .write(NodeRecord.NEW.with(NodeRecord.Stage.COMPLETED).withPeers(List.of(member)));
 
-        HostDirectory.check(settings);
+        HostDirectory.check(settings.directorySettings());
         for (var change : List.of("rack = r2", "datacenter = other", "nodes = 1", "name = h2")) {
             var changed = read(text + change).settings();
             assertThatExceptionOfType(IOException.class)
                     .as(change)
-                    .isThrownBy(() -> HostDirectory.take(changed))
+                    .isThrownBy(() -> HostDirectory.take(changed.directorySettings()))
                     .withMessageContainingAll("h1-2", "Restore the previous");
         }
     }

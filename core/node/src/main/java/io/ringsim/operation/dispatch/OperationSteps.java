@@ -1,0 +1,94 @@
+package io.ringsim.operation.dispatch;
+
+import akka.actor.typed.Behavior;
+import io.ringsim.operation.Alter;
+import io.ringsim.operation.Assassinate;
+import io.ringsim.operation.Bootstrap;
+import io.ringsim.operation.Cleanup;
+import io.ringsim.operation.ClearSnapshot;
+import io.ringsim.operation.Decommission;
+import io.ringsim.operation.Drain;
+import io.ringsim.operation.Join;
+import io.ringsim.operation.LoadSnapshot;
+import io.ringsim.operation.Move;
+import io.ringsim.operation.Operation.Command;
+import io.ringsim.operation.Rebuild;
+import io.ringsim.operation.RemoveNode;
+import io.ringsim.operation.Repair;
+import io.ringsim.operation.Replace;
+import io.ringsim.operation.Request;
+import io.ringsim.operation.RingKnowledge;
+import io.ringsim.operation.StreamRanges;
+import io.ringsim.operation.TakeSnapshot;
+import io.ringsim.operation.TopologyProtocol;
+import io.ringsim.operation.UnsafeRecover;
+import io.ringsim.operation.gossiped.GossipedOperations;
+import io.ringsim.operation.logged.LoggedOperations;
+import io.ringsim.operation.maintenance.CleanupSteps;
+import io.ringsim.operation.maintenance.LoadSnapshotSteps;
+import io.ringsim.operation.maintenance.MetadataSteps;
+import io.ringsim.operation.maintenance.RebuildSteps;
+import io.ringsim.operation.maintenance.RepairSteps;
+import io.ringsim.operation.maintenance.StoreSteps;
+import io.ringsim.operation.maintenance.StreamRangesSteps;
+import io.ringsim.operation.step.OperationContext;
+import io.ringsim.operation.step.Steps;
+import io.ringsim.operation.topology.AssassinateSteps;
+import io.ringsim.operation.topology.RemoveNodeSteps;
+import io.ringsim.operation.topology.TopologyOperations;
+import java.util.function.BiFunction;
+
+/** Maps each {@link Request} to the steps that run it, under the node's {@link TopologyProtocol}. */
+public final class OperationSteps {
+    private OperationSteps() {}
+
+    /** Creates the behavior of the actor that runs the request. Must be called on the node's actor. */
+    public static Behavior<Command> create(OperationContext operation, Request request, RingKnowledge knowledge) {
+        BiFunction<Steps, TopologyOperations, Behavior<Command>> first = switch (request.kind()) {
+            case BOOTSTRAP -> (steps, topology) -> topology.bootstrap((Bootstrap) request, knowledge);
+            case JOIN -> (steps, topology) -> topology.join((Join) request, knowledge);
+            case REPLACE -> (steps, topology) -> topology.replace((Replace) request, knowledge);
+            case DECOMMISSION -> (steps, topology) -> topology.decommission((Decommission) request, knowledge);
+            case MOVE -> (steps, topology) -> topology.move((Move) request, knowledge);
+            case REMOVE -> {
+                var removals = operation.removals().get();
+                yield (steps, topology) -> topology.refresh(
+                        knowledge,
+                        new RemoveNodeSteps(operation, steps, topology, removals, (RemoveNode) request)::begin);
+            }
+            case ASSASSINATE ->
+                (steps, topology) -> topology.refresh(
+                        knowledge, new AssassinateSteps(operation, steps, topology, (Assassinate) request)::begin);
+            case REBUILD ->
+                (steps, topology) -> RebuildSteps.begin(operation, steps, topology, (Rebuild) request, knowledge);
+            case REPAIR ->
+                (steps, topology) -> RepairSteps.begin(operation, steps, topology, (Repair) request, knowledge);
+            case STREAM_RANGES ->
+                (steps, topology) ->
+                        new StreamRangesSteps(operation, steps, topology, (StreamRanges) request).begin(knowledge);
+            case CLEANUP ->
+                (steps, topology) -> new CleanupSteps(operation, steps, topology, (Cleanup) request).begin(knowledge);
+            case LOAD_SNAPSHOT ->
+                (steps, topology) ->
+                        LoadSnapshotSteps.begin(operation, steps, topology, (LoadSnapshot) request, knowledge);
+            case SNAPSHOT ->
+                (steps, topology) -> new StoreSteps(operation, steps).takeSnapshot((TakeSnapshot) request, knowledge);
+            case CLEAR_SNAPSHOT ->
+                (steps, topology) -> new StoreSteps(operation, steps).clearSnapshot((ClearSnapshot) request);
+            case FLUSH -> (steps, topology) -> new StoreSteps(operation, steps).flush();
+            case DRAIN -> (steps, topology) -> new StoreSteps(operation, steps).drain((Drain) request, knowledge);
+            case ALTER -> (steps, topology) -> new MetadataSteps(operation, steps).alter((Alter) request, knowledge);
+            case UNSAFE_RECOVER ->
+                (steps, topology) -> new MetadataSteps(operation, steps).recover((UnsafeRecover) request, knowledge);
+            case RESTART, RESUME -> throw new IllegalArgumentException("no request has the kind " + request.kind());
+        };
+        return Steps.begin(operation, steps -> first.apply(steps, topologyOperations(operation, steps)));
+    }
+
+    private static TopologyOperations topologyOperations(OperationContext operation, Steps steps) {
+        return switch (operation.settings().topologyProtocol()) {
+            case LOG -> new LoggedOperations(operation, steps);
+            case GOSSIP -> new GossipedOperations(operation, steps);
+        };
+    }
+}

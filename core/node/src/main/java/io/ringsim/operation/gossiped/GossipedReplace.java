@@ -1,0 +1,85 @@
+package io.ringsim.operation.gossiped;
+
+import akka.actor.typed.Behavior;
+import io.ringsim.data.Amounts;
+import io.ringsim.operation.Operation.Command;
+import io.ringsim.operation.OperationSettings;
+import io.ringsim.operation.RingKnowledge;
+import io.ringsim.operation.step.OperationContext;
+import io.ringsim.operation.step.Steps;
+import io.ringsim.operation.topology.ReplaceSteps;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.movement.QuorumSources;
+import io.ringsim.spi.Membership.Announce;
+import java.util.function.Predicate;
+
+/**
+ * The rest of Cassandra's {@code StorageService.joinTokenRing} for a node replacement, after the {@link ReplaceSteps}.
+ * <ol>
+ *   <li>Announce the replacement and sleep for the ring delay.
+ *   <li>Stream each range from the closest live replica, or from several (see {@link QuorumSources}).
+ *   <li>Announce NORMAL, upon which all nodes forget the dead node.
+ * </ol>
+ *
+ * <p>A replacement with a different name announces BOOT_REPLACE, so that it receives the writes for the dead node's
+ * ranges while it streams. One with the same name hibernates: it counts as down and receives no writes until it finishes,
+ * so hints or repair must deliver those writes.
+ *
+ * <p>If a stream session fails, the node stays JOINING. Another replace then streams only the missing ranges, if
+ * the {@link OperationSettings} allow that.
+ */
+record GossipedReplace(GossipedOperations gossip, OperationContext operation, Steps steps, ReplaceSteps replace) {
+    /** Starts at the first step, or at the streaming step if the node is already JOINING. */
+    Behavior<Command> begin(RingKnowledge knowledge) {
+        if (operation.isJoining()) {
+            return gossip.resumeJoin(() -> resume(knowledge));
+        }
+        return replace.verify(knowledge, replace.isSameName() ? this::sleepBeforeStreaming : this::announce);
+    }
+
+    private Behavior<Command> resume(RingKnowledge knowledge) {
+        var dead = replace.dead();
+        boolean isSameReplacement = replace.isSameName()
+                ? knowledge.view().ring().isMember(dead)
+                : dead.equals(knowledge.view().replacing().get(operation.node()));
+        return isSameReplacement
+                ? stream(knowledge)
+                : steps.invalid(operation.node() + " is already joining, but not as a replacement for " + dead);
+    }
+
+    private Behavior<Command> sleepBeforeStreaming(RingKnowledge knowledge) {
+        var delay = operation.settings().ringDelay();
+        steps.report("JOINING: sleeping " + Amounts.duration(delay) + " before streaming");
+        return steps.sleep(delay, knowledge, later -> {
+            steps.report(ReplaceSteps.replacing(replace.tokens(later)));
+            return stream(later);
+        });
+    }
+
+    private Behavior<Command> announce(RingKnowledge knowledge) {
+        return replace.takeTokens(knowledge, tokens -> {
+            operation.membership().tell(Announce.replacing(replace.dead(), tokens));
+            return gossip.awaitPendingRanges(knowledge, this::stream);
+        });
+    }
+
+    private Behavior<Command> stream(RingKnowledge knowledge) {
+        return steps.awaitSchema(knowledge, this::fetch);
+    }
+
+    private Behavior<Command> fetch(RingKnowledge knowledge) {
+        var dead = replace.dead();
+        Predicate<NodeId> alive = peer -> knowledge.up().contains(peer);
+        var plan = replace.movement(knowledge, false, alive);
+        if (operation.settings().quorumSources()) {
+            plan = new QuorumSources(knowledge.view().ring(), knowledge.keyspaces(), dead, alive).addTo(plan);
+        }
+        return gossip.fetch(
+                replace.request(),
+                knowledge,
+                plan,
+                replace.tokens(knowledge),
+                "replace " + dead,
+                replace.doneMessage());
+    }
+}

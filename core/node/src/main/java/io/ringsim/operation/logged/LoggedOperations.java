@@ -1,0 +1,204 @@
+package io.ringsim.operation.logged;
+
+import akka.actor.typed.Behavior;
+import io.ringsim.metadata.MetadataRequest;
+import io.ringsim.operation.Bootstrap;
+import io.ringsim.operation.Decommission;
+import io.ringsim.operation.Join;
+import io.ringsim.operation.Move;
+import io.ringsim.operation.Operation;
+import io.ringsim.operation.Operation.Command;
+import io.ringsim.operation.Operation.Completed;
+import io.ringsim.operation.RemoveNode;
+import io.ringsim.operation.Replace;
+import io.ringsim.operation.Request;
+import io.ringsim.operation.RingKnowledge;
+import io.ringsim.operation.TopologyProtocol;
+import io.ringsim.operation.logged.LoggedChange.Streams;
+import io.ringsim.operation.step.OperationContext;
+import io.ringsim.operation.step.Steps;
+import io.ringsim.operation.step.Steps.Next;
+import io.ringsim.operation.topology.RemoveNodeSteps;
+import io.ringsim.operation.topology.ReplaceSteps;
+import io.ringsim.operation.topology.TopologyOperations;
+import io.ringsim.ring.Status;
+import io.ringsim.ring.movement.ProgressBarrier;
+import io.ringsim.ring.movement.Refusal;
+import io.ringsim.schema.SchemaOutcome;
+import io.ringsim.spi.Membership.Announce;
+import io.ringsim.spi.NodeRecord.Stage;
+import java.util.List;
+import java.util.Optional;
+
+/** The operations of {@link TopologyProtocol#LOG}. Each validates its request, and runs a {@link LoggedChange}. */
+public record LoggedOperations(OperationContext operation, Steps steps) implements TopologyOperations {
+    LoggedChange change(Request request) {
+        return new LoggedChange(operation, steps, request);
+    }
+
+    @Override
+    public Behavior<Command> bootstrap(Bootstrap request, RingKnowledge knowledge) {
+        return new LoggedBootstrap(this, operation, steps, request).begin(knowledge);
+    }
+
+    @Override
+    public Behavior<Command> join(Join request, RingKnowledge knowledge) {
+        return steps.discoverRing(
+                knowledge,
+                discovered -> discovered.view().ring().nodes().isEmpty()
+                        ? recordJoin(request, discovered)
+                        : confirmNoCollision(discovered, free -> recordJoin(request, free)));
+    }
+
+    private Behavior<Command> recordJoin(Join request, RingKnowledge knowledge) {
+        var tokens = request.tokensIn(knowledge.view());
+        if (knowledge.topology().isEmpty()) { // the node has found no ring, so there is no log yet
+            return steps.joined(tokens, new Completed(List.of()), Join.DONE);
+        }
+        var bootstrap = new Bootstrap(request.node(), request.location(), tokens);
+        if (bootstrap.movement(knowledge.view().without(request.node()), List.of(), steps.sources(false, any -> true))
+                instanceof Refusal refusal) {
+            return steps.refused(refusal);
+        }
+        var change = change(bootstrap);
+        return change.joinAtOnce(
+                knowledge,
+                change.state(request.location(), new Announce(Status.NORMAL, tokens, List.of())),
+                later -> steps.checkForCollision(later, free -> recordJoin(request, free)),
+                later -> steps.completed(new Completed(List.of()), Join.DONE));
+    }
+
+    @Override
+    public Behavior<Command> replace(Replace request, RingKnowledge knowledge) {
+        var replace = new ReplaceSteps(operation, steps, request);
+        var change = change(request);
+        return change.isStarted(knowledge)
+                ? change.resume(knowledge, streams(replace, knowledge))
+                : replace.verify(knowledge, verified -> refresh(verified, newest -> startReplace(replace, newest)));
+    }
+
+    private Behavior<Command> startReplace(ReplaceSteps replace, RingKnowledge knowledge) {
+        var request = replace.request();
+        return replace.takeTokens(knowledge, tokens -> {
+            var announcement = replace.isSameName()
+                    ? new Announce(Status.HIBERNATE, tokens, List.of())
+                    : Announce.replacing(replace.dead(), tokens);
+            Next revalidate = later -> startReplace(replace, later);
+            return change(request)
+                    .run(knowledge, request.location(), announcement, streams(replace, knowledge), revalidate);
+        });
+    }
+
+    private Streams streams(ReplaceSteps replace, RingKnowledge knowledge) {
+        return Streams.joining(steps, replace.tokens(knowledge), "replace " + replace.dead(), replace.doneMessage());
+    }
+
+    @Override
+    public Behavior<Command> decommission(Decommission request, RingKnowledge knowledge) {
+        return refresh(knowledge, newest -> startDecommission(request, newest));
+    }
+
+    private Behavior<Command> startDecommission(Decommission request, RingKnowledge knowledge) {
+        var sources = steps.sources(false, knowledge.alive(operation.node()));
+        if (request.movement(knowledge.view(), knowledge.keyspaces(), sources) instanceof Refusal refusal) {
+            return steps.refused(refusal);
+        }
+        var tokens = operation.record().tokens();
+        var streams = new Streams(
+                DECOMMISSION_PLAN,
+                Stage.COMPLETED,
+                tokens,
+                DECOMMISSION_STREAMING,
+                DECOMMISSION_REMEDY,
+                outcome -> steps.left(knowledge, outcome));
+        var change = change(request);
+        if (change.isStarted(knowledge)) {
+            return change.resume(knowledge, streams);
+        }
+        var leaving = new Announce(Status.LEAVING, tokens, List.of());
+        var location = knowledge.view().location(operation.node());
+        return change.run(knowledge, location, leaving, streams, later -> startDecommission(request, later));
+    }
+
+    @Override
+    public Behavior<Command> move(Move request, RingKnowledge knowledge) {
+        return refresh(knowledge, newest -> startMove(request, newest));
+    }
+
+    private Behavior<Command> startMove(Move request, RingKnowledge knowledge) {
+        // Validate as if all nodes were up: only an invalid move is rejected here, not a source that is down.
+        var sources = steps.sources(operation.settings().consistentRangeMovement(), node -> true);
+        if (request.movement(knowledge.view(), knowledge.keyspaces(), sources) instanceof Refusal refusal) {
+            return steps.refused(refusal);
+        }
+        var tokens = operation.record().tokens();
+        var streams = new Streams(
+                MOVE_PLAN,
+                Stage.COMPLETED,
+                tokens,
+                MOVE_STREAMING,
+                "The node returns to its old token.",
+                outcome -> steps.completed(outcome, request.doneMessage()));
+        var moving = new Announce(Status.MOVING, tokens, List.of(request.token()));
+        var location = knowledge.view().location(operation.node());
+        return change(request).run(knowledge, location, moving, streams, later -> startMove(request, later));
+    }
+
+    @Override
+    public RemoveNodeSteps.Protocol removal(RemoveNodeSteps removal, RemoveNode request) {
+        return new LoggedRemoval(removal, change(request), steps, operation.node(), request);
+    }
+
+    @Override
+    public Behavior<Command> evict(Request request, RingKnowledge knowledge, Next revalidate, Next next) {
+        return change(request).removeAtOnce(knowledge, revalidate, next);
+    }
+
+    /** Rejects the operation unless a majority of the voters responds. */
+    @Override
+    public Behavior<Command> refresh(RingKnowledge knowledge, Next next) {
+        return steps.askMetadata(
+                MetadataRequest.Confirm::new,
+                knowledge,
+                (later, outcome) -> outcome instanceof SchemaOutcome.Failure failure
+                        ? steps.refused(Operation.Cause.METADATA_REJECTED, failure.reason())
+                        : next.apply(later));
+    }
+
+    @Override
+    public Behavior<Command> confirmView(RingKnowledge knowledge, Next next) {
+        return refresh(knowledge, next);
+    }
+
+    /** Like {@link Steps#checkForCollision}, on a view that a majority has confirmed. */
+    Behavior<Command> confirmNoCollision(RingKnowledge knowledge, Next next) {
+        // A collision is the better reason: the lost node of this name may be the voter that is missing.
+        return steps.askMetadata(
+                MetadataRequest.Confirm::new,
+                knowledge,
+                (later, outcome) -> steps.checkForCollision(
+                        later,
+                        free -> outcome instanceof SchemaOutcome.Failure failure
+                                ? steps.refused(Operation.Cause.METADATA_REJECTED, failure.reason())
+                                : next.apply(free)));
+    }
+
+    /**
+     * Waits until this node and the live replicas of its ranges have the same topology. Writes that were planned before a change
+     * of replication then cannot miss both the new replicas and the data that is streamed to them next.
+     */
+    @Override
+    public Behavior<Command> awaitReplicas(RingKnowledge knowledge, Next next) {
+        if (knowledge.topology().isEmpty()) {
+            return next.apply(knowledge);
+        }
+        var barrier = ProgressBarrier.ofLiveReplicas(
+                List.of(operation.node()), List.of(knowledge.view().ring()), knowledge.keyspaces());
+        return steps.askMetadata(
+                replyTo -> new MetadataRequest.PassBarrier(barrier, Optional.empty(), replyTo),
+                knowledge,
+                (later, outcome) -> outcome instanceof SchemaOutcome.Failure failure
+                        ? steps.failed(failure.reason())
+                        : next.apply(later));
+    }
+}

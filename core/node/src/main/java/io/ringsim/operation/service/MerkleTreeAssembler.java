@@ -1,0 +1,79 @@
+package io.ringsim.operation.service;
+
+import io.ringsim.data.MerkleTree;
+import io.ringsim.data.TableId;
+import io.ringsim.operation.service.RepairMessage.Part;
+import io.ringsim.operation.service.RepairMessage.Trees;
+import io.ringsim.ring.Partitioner;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Splits Merkle trees into messages of bounded size, and reassembles them at the receiver. */
+final class MerkleTreeAssembler {
+    /** The maximum number of leaves per message, which is about 1 MiB of hashes. */
+    private static final int MAX_LEAVES = 1 << 16;
+
+    private final Partitioner partitioner;
+    private final SortedMap<TableId, List<MerkleTree>> trees = new TreeMap<>();
+    private int expected;
+
+    MerkleTreeAssembler(Partitioner partitioner) {
+        this.partitioner = partitioner;
+    }
+
+    /** Splits the trees into messages. The last message is flagged as such. */
+    static List<Trees> messages(long id, SortedMap<TableId, List<MerkleTree>> trees) {
+        var messages = new ArrayList<Trees>();
+        var parts = new ArrayList<Part>();
+        int leaves = 0;
+        for (var table : trees.entrySet()) {
+            for (var tree : table.getValue()) {
+                for (int first = 0; first < tree.leaves(); first += MAX_LEAVES) {
+                    int count = Math.min(MAX_LEAVES, tree.leaves() - first);
+                    if (leaves + count > MAX_LEAVES) {
+                        messages.add(new Trees(id, messages.size(), parts, false, List.of()));
+                        parts.clear();
+                        leaves = 0;
+                    }
+                    parts.add(new Part(table.getKey(), tree.range(), tree.depth(), first, tree.hashes(first, count)));
+                    leaves += count;
+                }
+            }
+        }
+        var withheld = trees.entrySet().stream()
+                .filter(table -> table.getValue().isEmpty())
+                .map(Map.Entry::getKey)
+                .toList();
+        messages.add(new Trees(id, messages.size(), parts, true, withheld));
+        return messages;
+    }
+
+    /**
+     * Adds a batch, and returns whether the trees are complete. Ignores a batch that is out of order. The first batch of
+     * a repeated response starts the trees again.
+     */
+    boolean add(Trees batch) {
+        if (batch.index() == 0) {
+            trees.clear();
+        } else if (batch.index() != expected) {
+            return false;
+        }
+        expected = batch.index() + 1;
+        for (var part : batch.parts()) {
+            var ofTable = trees.computeIfAbsent(part.table(), any -> new ArrayList<>());
+            if (part.first() == 0) {
+                ofTable.add(MerkleTree.over(part.range(), partitioner, part.depth()));
+            }
+            ofTable.get(ofTable.size() - 1).add(part.first(), part.hashes());
+        }
+        batch.withheld().forEach(table -> trees.put(table, List.of()));
+        return batch.isLast();
+    }
+
+    SortedMap<TableId, List<MerkleTree>> trees() {
+        return trees;
+    }
+}

@@ -1,0 +1,226 @@
+package io.ringsim.operation.service;
+
+import akka.actor.DeadLetterSuppression;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.Receive;
+import io.ringsim.network.Inbox;
+import io.ringsim.network.Network;
+import io.ringsim.operation.Operation;
+import io.ringsim.operation.OperationSettings;
+import io.ringsim.operation.RemoveNode;
+import io.ringsim.operation.RingKnowledge;
+import io.ringsim.ring.Endpoint;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Status;
+import io.ringsim.spi.FailureHook;
+import io.ringsim.spi.RangeStreamer;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Handles a node's share of dead node removals, regardless of which node coordinates them. Spawns a
+ * {@link RestoreReplicas} actor per removal to fetch the ranges that this node gains, and acknowledges the
+ * confirmations that other replicas send to this node.
+ */
+public final class Removals extends AbstractBehavior<Removals.Command> {
+    /** How often the failure of a restore is reported, because the coordinator may be unreachable for a while. */
+    private static final int FAILURE_REPORTS = 60;
+
+    private static final Duration FAILURE_REPORT_INTERVAL = Duration.ofSeconds(10);
+
+    /**
+     * The dependencies of the removal actor.
+     *
+     * @param generation the local node's generation
+     * @param subscriber receives the events of the streams that restore replicas
+     */
+    public record Setup(
+            NodeId node,
+            int generation,
+            OperationSettings settings,
+            Network network,
+            ActorRef<RangeStreamer.Command> streamer,
+            ActorRef<? super Streamed> subscriber) {}
+
+    /** A stream event from restoring replicas for a removal. */
+    public record Streamed(RemoveNode removal, RangeStreamer.Event event) {}
+
+    public sealed interface Command extends DeadLetterSuppression {}
+
+    /** Signals that the ring or the liveness of a peer has changed, with the gossip states that caused the change. */
+    public record RingChanged(RingKnowledge knowledge, List<Endpoint> updates) implements Command {
+        public RingChanged {
+
+            updates = List.copyOf(updates);
+        }
+    }
+
+    /** Subscribes to the confirmations for a removal, replacing the previous subscription. */
+    public record Await(NodeId dead, int generation, ActorRef<Operation.Command> replyTo) implements Command {}
+
+    private record FromPeer(NodeId peer, RemovalMessage message) implements Command {}
+
+    private record ConnectionLost(NodeId peer) implements Command {}
+
+    private record Restored(Removal removal) implements Command {}
+
+    /** Signals that an exception has stopped the actor that restores replicas, or that its report is due again. */
+    private record RestoreFailed(Removal removal, String reason, int attempt) implements Command {}
+
+    /**
+     * Identifies a removal. Nodes that remove the same node at the same time announce it as REMOVING in the same
+     * generation, so the coordinator is part of the identity.
+     */
+    private record Removal(NodeId dead, int generation, NodeId coordinator) {
+        static final Comparator<Removal> ORDER = Comparator.comparing(Removal::dead)
+                .thenComparing(Removal::generation)
+                .thenComparing(Removal::coordinator);
+    }
+
+    private final Setup setup;
+    private final SortedMap<Removal, ActorRef<RestoreReplicas.Command>> restoring = new TreeMap<>(Removal.ORDER);
+    /** The gossiped removals that have overtaken their entry of the metadata log. */
+    private final SortedMap<NodeId, Endpoint> early = new TreeMap<>();
+
+    private Optional<Await> awaited = Optional.empty();
+    private int plans;
+
+    private Removals(ActorContext<Command> context, Setup setup) {
+        super(context);
+        this.setup = setup;
+        setup.network()
+                .attach(
+                        setup.node(),
+                        RemovalMessage.CHANNEL,
+                        Inbox.of(context.getSelf(), FromPeer::new, (peer, reason) -> new ConnectionLost(peer)));
+    }
+
+    /** Creates the actor, which attaches itself to the node's removal channel. */
+    public static Behavior<Command> create(Setup setup) {
+        return Behaviors.setup(context -> new Removals(context, setup));
+    }
+
+    @Override
+    public Receive<Command> createReceive() {
+        return newReceiveBuilder()
+                .onMessage(RingChanged.class, this::onRingChanged)
+                .onMessage(Await.class, this::onAwait)
+                .onMessage(FromPeer.class, this::onFromPeer)
+                .onMessage(Restored.class, this::onRestored)
+                .onMessage(RestoreFailed.class, this::onRestoreFailed)
+                .onMessage(ConnectionLost.class, lost -> this) // unacknowledged confirmations are resent
+                .build();
+    }
+
+    private Behavior<Command> onRingChanged(RingChanged change) {
+        restoring.values().forEach(restore -> restore.tell(new RestoreReplicas.RingChanged(change.knowledge())));
+        for (var endpoint : change.updates()) {
+            boolean concernsUs = endpoint.status() == Status.REMOVING
+                    && !endpoint.node().equals(setup.node())
+                    && change.knowledge().view().ring().isMember(endpoint.node());
+            if (concernsUs) {
+                early.put(endpoint.node(), endpoint);
+            }
+        }
+        var view = change.knowledge().view();
+        early.keySet().removeIf(dead -> !view.ring().isMember(dead));
+        for (var dead : List.copyOf(early.values())) {
+            if (!change.knowledge().lagsBehindRemovalOf(dead.node())) {
+                early.remove(dead.node());
+                restore(dead, change);
+            }
+        }
+        return this;
+    }
+
+    private void restore(Endpoint dead, RingChanged change) {
+        var removal = new Removal(dead.node(), dead.generation(), dead.remover().get(0));
+        if (!removal.coordinator().equals(setup.node())) {
+            operationFor(removal.dead(), removal.generation())
+                    .ifPresent(operation -> operation.tell(new Operation.Superseded(removal.coordinator())));
+        }
+        if (!restoring.containsKey(removal)) {
+            plans++;
+            var plan = setup.node() + "-" + setup.generation() + "-restore-" + plans;
+            var self = getContext().getSelf();
+            var steps = RestoreReplicas.create(
+                    new RestoreReplicas.Setup(
+                            setup.node(),
+                            plan,
+                            dead.node(),
+                            dead.generation(),
+                            removal.coordinator(),
+                            setup.settings(),
+                            setup.network(),
+                            setup.streamer(),
+                            setup.subscriber()),
+                    change.knowledge());
+            var restore = getContext()
+                    .spawnAnonymous(FailureHook.around(RestoreReplicas.Command.class, steps, reason -> {
+                        setup.streamer().tell(new RangeStreamer.Cancel(plan, reason));
+                        self.tell(new RestoreFailed(removal, reason, 1));
+                    }));
+            restoring.put(removal, restore);
+            getContext().watchWith(restore, new Restored(removal));
+        }
+    }
+
+    private Behavior<Command> onRestored(Restored restored) {
+        restoring.remove(restored.removal());
+        return this;
+    }
+
+    private Behavior<Command> onRestoreFailed(RestoreFailed failed) {
+        var removal = failed.removal();
+        var report = new RemovalMessage.ReplicationFailed(removal.dead(), removal.generation(), failed.reason());
+        setup.network().send(setup.node(), removal.coordinator(), RemovalMessage.CHANNEL, report);
+        if (failed.attempt() < FAILURE_REPORTS) {
+            var nextAttempt = new RestoreFailed(removal, failed.reason(), failed.attempt() + 1);
+            getContext().scheduleOnce(FAILURE_REPORT_INTERVAL, getContext().getSelf(), nextAttempt);
+        }
+        return this;
+    }
+
+    private Behavior<Command> onAwait(Await await) {
+        awaited = Optional.of(await);
+        return this;
+    }
+
+    /** Returns this node's own operation for the removal, if it has one. */
+    private Optional<ActorRef<Operation.Command>> operationFor(NodeId dead, int generation) {
+        return awaited.filter(await -> await.dead().equals(dead) && await.generation() == generation)
+                .map(Await::replyTo);
+    }
+
+    private Behavior<Command> onFromPeer(FromPeer from) {
+        var message = from.message();
+        if (message instanceof RemovalMessage.ReplicationDone done) {
+            // Acknowledge even an unexpected confirmation, or the sender would resend it forever.
+            setup.network()
+                    .send(
+                            setup.node(),
+                            from.peer(),
+                            RemovalMessage.CHANNEL,
+                            new RemovalMessage.ReplicationAck(done.dead(), done.generation()));
+            operationFor(done.dead(), done.generation())
+                    .ifPresent(operation -> operation.tell(new Operation.Confirmed(from.peer(), done.missing())));
+        } else if (message instanceof RemovalMessage.ReplicationFailed failed) {
+            var cancel = new Operation.Cancel(from.peer() + " could not restore replicas: " + failed.reason());
+            operationFor(failed.dead(), failed.generation()).ifPresent(operation -> operation.tell(cancel));
+        } else {
+            var restore = restoring.get(new Removal(message.dead(), message.generation(), from.peer()));
+            if (restore != null) {
+                restore.tell(RestoreReplicas.Acknowledged.INSTANCE);
+            }
+        }
+        return this;
+    }
+}

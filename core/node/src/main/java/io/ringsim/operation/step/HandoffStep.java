@@ -1,0 +1,74 @@
+package io.ringsim.operation.step;
+
+import akka.actor.typed.Behavior;
+import io.ringsim.data.Amounts;
+import io.ringsim.operation.Operation;
+import io.ringsim.operation.Operation.Command;
+import io.ringsim.operation.RingKnowledge;
+import io.ringsim.ring.Improvement;
+import io.ringsim.spi.Handoff;
+import io.ringsim.spi.RangeStreamer;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The step of a decommission that waits until the node's hints and batchlog entries are on other nodes, as Cassandra's
+ * {@code StorageService#unbootstrap} waits for its batchlog replay and for {@code streamHints}.
+ *
+ * @param isMember whether the node still serves requests, so that the step ignores the hints and entries that arrive later
+ * @param sessions the stream sessions, for the outcome of a failure
+ */
+public record HandoffStep(
+        OperationContext operation,
+        Steps steps,
+        boolean isMember,
+        List<RangeStreamer.SessionResult> sessions,
+        Steps.Next next) {
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+
+    /** The time without progress after which the step fails. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    /** Cassandra tries to transfer hints twice, 10 s apart ({@code HintsDispatchExecutor.TransferHintsTask}). */
+    private static final Duration CASSANDRA_TIMEOUT = Duration.ofSeconds(15);
+
+    private static final Handoff.Remaining UNKNOWN = new Handoff.Remaining(Integer.MAX_VALUE, 0, 0);
+
+    public Behavior<Command> begin(RingKnowledge knowledge) {
+        return poll(knowledge, UNKNOWN, Duration.ZERO);
+    }
+
+    /** Asks what remains, to compare it with what remained {@code before}, at the last progress. */
+    private Behavior<Command> poll(RingKnowledge knowledge, Handoff.Remaining before, Duration stalled) {
+        var replyTo = steps.context().messageAdapter(Handoff.Remaining.class, Operation.HandoffReplied::new);
+        operation.coordinator().tell(new Handoff(isMember && !before.equals(UNKNOWN), replyTo));
+        return steps.awaitReply(
+                Operation.HandoffReplied.class,
+                knowledge,
+                (later, reply) -> onReply(later, before, reply.remaining(), stalled));
+    }
+
+    private Behavior<Command> onReply(
+            RingKnowledge knowledge, Handoff.Remaining before, Handoff.Remaining remaining, Duration stalled) {
+        if (remaining.total() == 0) {
+            return next.apply(knowledge);
+        }
+        if (before.equals(UNKNOWN)) {
+            steps.report("Waiting for other nodes to take over " + remaining);
+        }
+        boolean hasProgressed = remaining.batches() < before.batches() || remaining.total() < before.total();
+        var waited = hasProgressed ? Duration.ZERO : stalled.plus(POLL_INTERVAL);
+        boolean isLenient = operation.settings().rules().has(Improvement.AWAITS_LAST_HINTS) || remaining.batches() > 0;
+        if (waited.compareTo(isLenient ? TIMEOUT : CASSANDRA_TIMEOUT) < 0) {
+            return steps.sleep(
+                    POLL_INTERVAL, knowledge, later -> poll(later, hasProgressed ? remaining : before, waited));
+        }
+        var remedy = isMember
+                ? "The node stays LEAVING; check its peers and its connections, and decommission it again"
+                : "The node has left the ring, and keeps trying; stop it only when it has no pending hints, or run repair";
+        var reason = "for " + Amounts.duration(waited) + ", no node has taken over the writes that " + operation.node()
+                + " keeps for others (" + remaining + "). " + remedy;
+        return steps.ended(new Operation.Failed(reason, sessions));
+    }
+}

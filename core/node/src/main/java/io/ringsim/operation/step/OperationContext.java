@@ -1,0 +1,108 @@
+package io.ringsim.operation.step;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import io.ringsim.metadata.MetadataRequest;
+import io.ringsim.operation.Operation;
+import io.ringsim.operation.OperationSettings;
+import io.ringsim.operation.service.BootstrapTokenService;
+import io.ringsim.operation.service.Removals;
+import io.ringsim.operation.service.Repairs;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.movement.Transfer;
+import io.ringsim.schema.Schema;
+import io.ringsim.spi.FailureHook;
+import io.ringsim.spi.Handoff;
+import io.ringsim.spi.LocalStore;
+import io.ringsim.spi.Maintenance;
+import io.ringsim.spi.Membership;
+import io.ringsim.spi.NodeRecord;
+import io.ringsim.spi.RangeStreamer;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The context of an operation: its node, the settings, and the actors that its steps use.
+ *
+ * @param isJoining whether the node is already JOINING, so that the operation resumes an earlier attempt
+ * @param plan the id of the stream plan, unique per node and generation
+ * @param record the node's persisted state when the operation starts
+ * @param tokenService the bootstrap token service; present only if tokens are chosen by load
+ * @param removals supplies the actor that handles node removals; only the node's actor may call the supplier, while it
+ *     creates the steps
+ * @param metadata the node's metadata log
+ * @param progress the progress of the last logged topology change of this process
+ * @param owner receives the operation's events and outcome
+ */
+public record OperationContext(
+        NodeId node,
+        boolean isJoining,
+        String plan,
+
+        OperationSettings settings,
+        NodeRecord record,
+        ActorRef<Membership.Command> membership,
+        ActorRef<RangeStreamer.Command> streamer,
+        ActorRef<LocalStore.Command> store,
+        ActorRef<Repairs.Command> repairs,
+
+        Optional<ActorRef<BootstrapTokenService.Command>> tokenService,
+        Supplier<ActorRef<Removals.Command>> removals,
+        ActorRef<MetadataRequest> metadata,
+        ActorRef<Handoff> coordinator,
+        AtomicReference<@Nullable ChangeProgress> progress,
+        ActorRef<? super Operation.Report> owner) {
+    /** Returns whether the operation skips the ranges that earlier attempts received. */
+    public boolean isResumable() {
+        return settings.resumable() && !settings.resetBootstrapProgress().orElse(false);
+    }
+
+    /** Returns the newest schema that the node knew when the operation started. A member always has one. */
+    public Schema schema() {
+        return record.metadata().schema().orElseThrow();
+    }
+
+    /**
+     * Returns the transfers that still have to run. Cassandra looks up a range and its receiver, whatever the source
+     * was ({@code system.available_ranges}, {@code system.transferred_ranges}).
+     */
+    List<Transfer> missing(List<Transfer> planned) {
+        var done = new HashSet<List<?>>();
+        for (var transfer : record.done()) {
+            if (transfer.to().equals(node) ? isResumable() : settings.resumable()) {
+                done.add(identity(transfer));
+            }
+        }
+        return planned.stream()
+                .filter(transfer -> !done.contains(identity(transfer)))
+                .toList();
+    }
+
+    private List<?> identity(Transfer transfer) {
+        return settings.forgetsStreamedRanges()
+                ? List.of(transfer)
+                : List.of(transfer.keyspace(), transfer.range(), transfer.to());
+    }
+
+    /** Returns whether Cassandra 5.0 aborts a fetch, because it has ranges of an earlier one ({@code RangeStreamer#fetchAsync}). */
+    public boolean abortsFetchOf(List<Transfer> transfers) {
+        var keyspaces = transfers.stream().map(Transfer::keyspace).collect(Collectors.toSet());
+        return settings.isResumeDisabled()
+                && record.done().stream()
+                        .anyMatch(done -> done.to().equals(node) && keyspaces.contains(done.keyspace()));
+    }
+
+    /** Returns the steps of this operation, such that an exception stops its streams and its cleanup, and fails it. */
+    public Behavior<Operation.Command> failingOnException(Behavior<Operation.Command> steps) {
+        return FailureHook.around(Operation.Command.class, steps, reason -> {
+            streamer.tell(new RangeStreamer.Cancel(plan, reason));
+            store.tell(Maintenance.StopCleanup.INSTANCE);
+            owner.tell(new Operation.Ended(new Operation.Failed(reason, List.of())));
+        });
+    }
+}

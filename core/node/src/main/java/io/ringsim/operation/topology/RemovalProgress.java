@@ -1,0 +1,56 @@
+package io.ringsim.operation.topology;
+
+import io.ringsim.operation.RingKnowledge;
+import io.ringsim.operation.step.PlannedChange;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.movement.MissingData;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The progress of a removal at its coordinator: the replicas that have not confirmed, and the data known to be missing.
+ *
+ * @param unconfirmed the replicas that have not confirmed, each with the data that it may lack
+ * @param missing the data that the other replicas are known to lack
+ */
+public record RemovalProgress(
+        PlannedChange change, SortedMap<NodeId, List<MissingData>> unconfirmed, List<MissingData> missing) {
+    public RemovalProgress {
+        var copy = new TreeMap<>(unconfirmed);
+        copy.replaceAll((replica, data) -> List.copyOf(data));
+        unconfirmed = Collections.unmodifiableSortedMap(copy);
+        missing = List.copyOf(missing);
+    }
+
+    public static RemovalProgress of(PlannedChange change) {
+        var movement = change.movement();
+        var unconfirmed = new TreeMap<NodeId, List<MissingData>>();
+        MissingData.of(movement.transfers(), "the replica did not confirm receiving them")
+                .forEach(data -> unconfirmed
+                        .computeIfAbsent(data.replica(), any -> new ArrayList<>())
+                        .add(data));
+        var missing = new ArrayList<MissingData>();
+        movement.missing()
+                .forEach(data ->
+                        unconfirmed.getOrDefault(data.replica(), missing).add(data));
+        return new RemovalProgress(change, unconfirmed, missing);
+    }
+
+    RemovalProgress confirmed(NodeId replica, List<MissingData> reportedMissing) {
+        var rest = new TreeMap<>(unconfirmed);
+        rest.remove(replica);
+        var allMissing = new ArrayList<>(missing);
+        allMissing.addAll(reportedMissing);
+        return new RemovalProgress(change, rest, allMissing);
+    }
+
+    /** Returns the data that is missing if the removal completes without further confirmations. */
+    public List<MissingData> missing(RingKnowledge knowledge) {
+        var allMissing = new ArrayList<>(missing);
+        unconfirmed.values().forEach(allMissing::addAll);
+        return change.withUnplanned(allMissing, knowledge);
+    }
+}

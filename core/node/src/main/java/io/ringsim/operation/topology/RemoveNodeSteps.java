@@ -1,0 +1,235 @@
+package io.ringsim.operation.topology;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.Behaviors;
+import io.ringsim.data.Amounts;
+import io.ringsim.operation.Operation;
+import io.ringsim.operation.Operation.Cancel;
+import io.ringsim.operation.Operation.Command;
+import io.ringsim.operation.Operation.Completed;
+import io.ringsim.operation.Operation.Confirmed;
+import io.ringsim.operation.Operation.DelayElapsed;
+import io.ringsim.operation.Operation.Force;
+import io.ringsim.operation.Operation.RingChanged;
+import io.ringsim.operation.Operation.Superseded;
+import io.ringsim.operation.RemoveNode;
+import io.ringsim.operation.RingKnowledge;
+import io.ringsim.operation.TopologyProtocol;
+import io.ringsim.operation.service.Removals;
+import io.ringsim.operation.step.OperationContext;
+import io.ringsim.operation.step.PlannedChange;
+import io.ringsim.operation.step.Steps;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Status;
+import io.ringsim.ring.movement.RangeMovement;
+import io.ringsim.ring.movement.Refusal;
+import io.ringsim.spi.Membership.AnnounceRemoval;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The steps of Cassandra's {@code StorageService.removeNode}.
+ * <ol>
+ *   <li>Reject the request if the node is alive or not a member.
+ *   <li>Sleep for the ring delay and verify that the node has not come back.
+ *   <li>Gossip the node as REMOVING with a higher generation. The nodes that gain its ranges become pending replicas,
+ *       fetch the ranges from live replicas, and confirm ({@code RestoreReplicas}).
+ *   <li>Wait for confirmations from all gaining nodes that were alive at the start.
+ *   <li>Gossip the node as REMOVED.
+ * </ol>
+ *
+ * <p>The {@link Protocol} decides what precedes the third step and the last one.
+ *
+ * <p>If a gaining node dies, the removal waits until it is forced. If the coordinator stops, the dead node stays
+ * REMOVING and any member can remove it again. Data for which the plan has no source does not block the removal, and is listed
+ * in the outcome. Any other missing data fails a logged removal; as in Cassandra, it does not fail a gossiped one.
+ *
+ * <p>If two nodes announce the same removal at the same time, one announcement prevails on all nodes. The other
+ * coordinator then waits for that removal and completes with it.
+ */
+public final class RemoveNodeSteps {
+    /** Ensures that at least one gossip round completes before the outcome is reported. */
+    private static final Duration TWO_ROUNDS = Duration.ofSeconds(2);
+
+    /** The steps that depend on the {@link TopologyProtocol}. Each takes the generation of the dead node. */
+    public interface Protocol {
+        /** Begins the removal after the ring delay. */
+        Behavior<Command> start(RingKnowledge knowledge, int generation, RemovalProgress restoring);
+
+        /** Continues after a change of the ring, while confirmations are outstanding. */
+        Behavior<Command> onRingChanged(RingKnowledge knowledge, int generation, RemovalProgress restoring);
+
+        /** Completes the removal after all confirmations. */
+        Behavior<Command> finish(RingKnowledge knowledge, int generation, RemovalProgress restoring);
+
+        /** Completes the removal without further confirmations. */
+        Behavior<Command> force(RingKnowledge knowledge, int generation, RemovalProgress restoring);
+    }
+
+    private final OperationContext operation;
+    private final Steps steps;
+    private final TopologyOperations topology;
+    private final ActorRef<Removals.Command> removals;
+    private final RemoveNode request;
+    private final NodeId dead;
+    private final Protocol protocol;
+
+    /**
+     * Creates the steps of a removal.
+     *
+     * @param removals the removal actor of the coordinating node
+     */
+    public RemoveNodeSteps(
+            OperationContext operation, Steps steps, TopologyOperations topology, ActorRef<Removals.Command> removals, RemoveNode request) {
+        this.operation = operation;
+        this.steps = steps;
+        this.topology = topology;
+        this.removals = removals;
+        this.request = request;
+        this.dead = request.node();
+        this.protocol = topology.removal(this, request);
+    }
+
+    public Behavior<Command> begin(RingKnowledge knowledge) {
+        if (dead.equals(operation.node())) {
+            return steps.invalid("Cannot remove self");
+        }
+        var sources = steps.sources(false, knowledge.alive(operation.node()));
+        var plan = request.movement(knowledge.view(), knowledge.keyspaces(), sources);
+        if (plan instanceof Refusal refusal) {
+            return steps.refused(refusal);
+        }
+        var movement = (RangeMovement) plan;
+        if (knowledge.view().leaving().contains(dead)) {
+            steps.report("Node " + dead + " is already being removed, continuing removal anyway");
+        }
+        movement.warnings().forEach(steps::report);
+        var delay = operation.settings().ringDelay();
+        steps.report("Sleeping for " + Amounts.duration(delay) + " to ensure " + dead + " does not change");
+        steps.wakeAfter(delay);
+        var restoring = RemovalProgress.of(new PlannedChange(request, movement, knowledge));
+        forceWith(knowledge.view().generation(dead), restoring);
+        return verifyingDead(knowledge, knowledge.view().generation(dead), restoring);
+    }
+
+    public void forceWith(int generation, RemovalProgress restoring) {
+        steps.onForce(knowledge -> protocol.force(knowledge, generation, restoring));
+    }
+
+    /** Waits for the ring delay to see whether the dead node comes back. */
+    private Behavior<Command> verifyingDead(RingKnowledge knowledge, int generation, RemovalProgress restoring) {
+        return Behaviors.receive(Command.class)
+                .onMessage(RingChanged.class, change -> verifyingDead(change.knowledge(), generation, restoring))
+                .onMessageEquals(
+                        DelayElapsed.INSTANCE,
+                        () -> topology.refresh(knowledge, later -> protocol.start(later, generation, restoring)))
+                .onMessageEquals(Force.INSTANCE, () -> protocol.force(knowledge, generation, restoring))
+                .onMessage(Cancel.class, cancel -> steps.failed(cancel.reason()))
+                .onAnyMessage(unexpected -> Behaviors.unhandled())
+                .build();
+    }
+
+    /** Continues unless the dead node has come back. */
+    public Behavior<Command> ifStillDead(RingKnowledge knowledge, int generation, Steps.Next next) {
+        return knowledge.view().generation(dead) != generation || knowledge.up().contains(dead)
+                ? steps.failed("Endpoint " + dead + " generation changed while trying to remove it")
+                : next.apply(knowledge);
+    }
+
+    public Behavior<Command> advertise(RingKnowledge knowledge, RemovalProgress restoring) {
+        int next = knowledge.view().generation(dead) + 1;
+
+        removals.tell(new Removals.Await(dead, next, steps.self()));
+        operation.membership().tell(new AnnounceRemoval(dead, next, Status.REMOVING));
+        steps.report("Advertising removal for " + dead);
+        return waiting(knowledge, next, restoring);
+    }
+
+    private Behavior<Command> waiting(RingKnowledge knowledge, int generation, RemovalProgress restoring) {
+        if (restoring.unconfirmed().isEmpty()) {
+            return protocol.finish(knowledge, generation, restoring);
+        }
+        steps.report("Removing node " + dead + ". Waiting for replication confirmation from "
+                + restoring.unconfirmed().keySet() + ".");
+        return awaitingConfirmations(knowledge, generation, restoring);
+    }
+
+    /** Waits for the replicas' confirmations. */
+    public Behavior<Command> awaitingConfirmations(RingKnowledge knowledge, int generation, RemovalProgress restoring) {
+        return Behaviors.receive(Command.class)
+                .onMessage(
+                        Confirmed.class,
+                        confirmed -> restoring.unconfirmed().containsKey(confirmed.peer())
+                                ? waiting(
+                                        knowledge,
+                                        generation,
+                                        restoring.confirmed(confirmed.peer(), confirmed.missing()))
+                                : Behaviors.same())
+                .onMessage(
+                        RingChanged.class,
+                        change -> outcomeAfter(change.knowledge(), generation)
+                                .orElseGet(() -> protocol.onRingChanged(change.knowledge(), generation, restoring)))
+                .onMessage(Superseded.class, lost -> follow(knowledge, generation, restoring, lost.coordinator()))
+                .onMessageEquals(Force.INSTANCE, () -> protocol.force(knowledge, generation, restoring))
+                .onMessage(Cancel.class, cancel -> steps.failed(cancel.reason()))
+                .onAnyMessage(late -> Behaviors.same())
+                .build();
+    }
+
+    private Behavior<Command> follow(RingKnowledge knowledge, int generation, RemovalProgress restoring, NodeId other) {
+        steps.report("Node " + other + " is removing " + dead + " too. Waiting for that removal.");
+        return following(
+                knowledge, generation, restoring, other, knowledge.view().generation(other));
+    }
+
+    /** Waits for the other coordinator to finish. Fails if that node goes down or restarts, which ends its removal. */
+    private Behavior<Command> following(
+            RingKnowledge knowledge, int generation, RemovalProgress restoring, NodeId other, int otherGeneration) {
+        if (!knowledge.up().contains(other) || knowledge.view().generation(other) != otherGeneration) {
+            return steps.failed(other + " took over the removal of " + dead + " and is down; run the removal again");
+        }
+        return Behaviors.receive(Command.class)
+                .onMessage(
+                        RingChanged.class,
+                        change -> outcomeAfter(change.knowledge(), generation)
+                                .orElseGet(() ->
+                                        following(change.knowledge(), generation, restoring, other, otherGeneration)))
+                .onMessage(Superseded.class, lost -> follow(knowledge, generation, restoring, lost.coordinator()))
+                .onMessageEquals(Force.INSTANCE, () -> protocol.force(knowledge, generation, restoring))
+                .onMessage(Cancel.class, cancel -> steps.failed(cancel.reason()))
+                .onAnyMessage(late -> Behaviors.same())
+                .build();
+    }
+
+    /** Ends the operation if the dead node is gone or has a newer generation. Returns empty if the removal continues. */
+    private Optional<Behavior<Command>> outcomeAfter(RingKnowledge knowledge, int generation) {
+        if (!knowledge.view().ring().isMember(dead)) {
+            return Optional.of(removedByAnother());
+        }
+        if (knowledge.view().generation(dead) > generation) {
+            return Optional.of(steps.failed(dead + " came back up, or another node is removing it"));
+        }
+        return Optional.empty();
+    }
+
+    public Behavior<Command> removedByAnother() {
+        return steps.completedAfter(
+                TWO_ROUNDS,
+                new Completed(List.of(), List.of()),
+                "Node " + dead + " was removed by another node, which reports any data that was not restored");
+    }
+
+    /** Gossips the node as REMOVED, with a generation higher than any gossiped for it so far. */
+    public Behavior<Command> announceRemoved(RingKnowledge knowledge, int generation, RemovalProgress restoring) {
+        if (!restoring.unconfirmed().isEmpty()) {
+            steps.report("Removal not confirmed for " + restoring.unconfirmed().keySet());
+        }
+        var missing = restoring.missing(knowledge);
+        missing.forEach(data -> operation.owner().tell(new Operation.Step(data.toString(), List.of(data), false)));
+        operation.membership().tell(new AnnounceRemoval(dead, generation + 1, Status.REMOVED));
+        steps.report("Completing removal of " + dead);
+        return steps.completedAfter(TWO_ROUNDS, new Completed(List.of(), missing), "Node " + dead + " is removed");
+    }
+}

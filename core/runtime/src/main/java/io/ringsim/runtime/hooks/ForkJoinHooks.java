@@ -1,0 +1,128 @@
+package io.ringsim.runtime.hooks;
+
+import io.ringsim.runtime.RealWorld;
+import io.ringsim.runtime.World;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CountedCompleter;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinTask;
+import org.apiguardian.api.API;
+
+/**
+ * Hooks that the Java agent calls in place of the static and final methods of the fork-join framework. In a
+ * simulation, a forked task runs as a turn, or on the thread that joins it first.
+ * Outside a simulation the hooks call the JDK. Only instrumented code may call these methods.
+ */
+@RealWorld("calls the JDK outside a simulation")
+@API(status = API.Status.INTERNAL)
+public final class ForkJoinHooks {
+    private ForkJoinHooks() {}
+
+    public static ForkJoinPool commonPool() {
+        return WorldForkJoinPool.COMMON;
+    }
+
+    public static int getCommonPoolParallelism() {
+        return World.current() == null
+                ? ForkJoinPool.getCommonPoolParallelism()
+                : RandomHooks.availableProcessors(Runtime.getRuntime()) - 1;
+    }
+
+    public static void managedBlock(ForkJoinPool.ManagedBlocker blocker) throws InterruptedException {
+        WorldExecutor.setJoining(true);
+        try {
+            ForkJoinPool.managedBlock(blocker);
+        } finally {
+            WorldExecutor.setJoining(false);
+        }
+    }
+
+    public static <T> ForkJoinTask<T> fork(ForkJoinTask<T> task) {
+        var world = World.current();
+        if (world == null) {
+            return task.fork();
+        }
+        unstarted(world).add(task);
+        world.threads().execute(() -> runIfUnstarted(world, task));
+        return task;
+    }
+
+    private static Set<ForkJoinTask<?>> unstarted(World world) {
+        return world.stateOf(ForkJoinHooks.class, () -> Collections.newSetFromMap(new IdentityHashMap<>()));
+    }
+
+    private static void runIfUnstarted(World world, ForkJoinTask<?> task) {
+        if (unstarted(world).remove(task)) {
+            run(task);
+        }
+    }
+
+    /** Runs a task without waiting for its completion, which for a {@code CountedCompleter} can come later. */
+    static void run(ForkJoinTask<?> task) {
+        if (!(task instanceof CountedCompleter<?> completer)) {
+            task.quietlyInvoke();
+        } else if (!task.isDone()) {
+            try {
+                completer.compute();
+            } catch (Throwable thrown) {
+                task.completeExceptionally(thrown);
+            }
+        }
+    }
+
+    public static <T> T join(ForkJoinTask<T> task) {
+        quietlyJoin(task);
+        return task.join();
+    }
+
+    public static void quietlyJoin(ForkJoinTask<?> task) {
+        var world = World.current();
+        if (world == null) {
+            task.quietlyJoin();
+        } else {
+            runIfUnstarted(world, task);
+            WaitHooks.join(world, task, "ForkJoinTask.join");
+        }
+    }
+
+    public static <T> T invoke(ForkJoinTask<T> task) {
+        var world = World.current();
+        if (world == null) {
+            return task.invoke();
+        }
+        run(task);
+        return join(task);
+    }
+
+    public static void invokeAll(ForkJoinTask<?> first, ForkJoinTask<?> second) {
+        var world = World.current();
+        if (world == null) {
+            ForkJoinTask.invokeAll(first, second);
+        } else {
+            invokeAll(List.of(first, second));
+        }
+    }
+
+    public static void invokeAll(ForkJoinTask<?>[] tasks) {
+        invokeAll(List.of(tasks));
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // fork returns its argument
+    public static <T extends ForkJoinTask<?>> Collection<T> invokeAll(Collection<T> tasks) {
+        var world = World.current();
+        if (world == null) {
+            return ForkJoinTask.invokeAll(tasks);
+        }
+        for (ForkJoinTask<?> task : tasks) {
+            fork(task);
+        }
+        for (ForkJoinTask<?> task : tasks) {
+            join(task);
+        }
+        return tasks;
+    }
+}

@@ -1,0 +1,71 @@
+package io.ringsim.runtime.hooks;
+
+import io.ringsim.runtime.RealWorld;
+import io.ringsim.runtime.World;
+import java.util.concurrent.TimeUnit;
+import org.apiguardian.api.API;
+
+/**
+ * Hooks that the Java agent calls for {@code synchronized}, {@code wait} and {@code notify}. In a simulation, a thread
+ * that would block on a monitor yields to the event loop. Only instrumented code may call these methods.
+ */
+@RealWorld("uses the JVM's monitors outside a simulation")
+@SuppressWarnings("WaitNotInLoop") // the calling application code has the loop
+@API(status = API.Status.INTERNAL)
+public final class MonitorHooks {
+    private MonitorHooks() {}
+
+    /** Called before a monitor is entered. */
+    public static void enter(Object monitor) {
+        var world = World.current();
+        if (world != null && monitor != null && world.isRunningThread()) {
+            world.monitors().enter(monitor);
+        }
+    }
+
+    public static void wait(Object monitor) throws InterruptedException {
+        wait(monitor, 0);
+    }
+
+    public static void wait(Object monitor, long millis) throws InterruptedException {
+        var world = World.current();
+        if (world == null) {
+            monitor.wait(millis);
+        } else {
+            world.monitors().await(monitor, millis == 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(millis));
+        }
+    }
+
+    public static void wait(Object monitor, long millis, int nanos) throws InterruptedException {
+        var world = World.current();
+        if (world == null) {
+            monitor.wait(millis, nanos);
+        } else {
+            wait(monitor, nanos > 0 && millis < Long.MAX_VALUE ? millis + 1 : millis);
+        }
+    }
+
+    public static void timedWait(TimeUnit unit, Object monitor, long timeout) throws InterruptedException {
+        if (timeout > 0) {
+            wait(monitor, unit.toMillis(timeout), (int) (unit.toNanos(timeout) % 1_000_000));
+        }
+    }
+
+    public static void notify(Object monitor) {
+        var world = World.current();
+        if (world == null) {
+            monitor.notify();
+        } else {
+            world.monitors().waitSet(monitor).signalOne();
+        }
+    }
+
+    public static void notifyAll(Object monitor) {
+        var world = World.current();
+        if (world == null) {
+            monitor.notifyAll();
+        } else {
+            world.monitors().waitSet(monitor).signalAll();
+        }
+    }
+}

@@ -1,0 +1,324 @@
+package io.ringsim.runtime.hooks;
+
+import io.ringsim.runtime.RealWorld;
+import io.ringsim.runtime.StaticWork;
+import io.ringsim.runtime.TaskThread;
+import io.ringsim.runtime.World;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Spliterator;
+import java.util.TimerTask;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.BaseStream;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Hooks that the Java agent calls in place of creating threads, executors and parallel streams. In a simulation,
+ * streams stay sequential and the simulation schedules all tasks and threads. Outside a simulation the hooks call the
+ * JDK. Only instrumented code may call these methods.
+ */
+@RealWorld("starts real threads outside a simulation")
+@API(status = API.Status.INTERNAL)
+public final class ThreadHooks {
+    private static final int UNBOUNDED = Integer.MAX_VALUE;
+
+    private ThreadHooks() {}
+
+    /** Rejects a call that no simulation supports, if the calling thread belongs to one. */
+    public static void unsupported(String message) {
+        var world = World.current();
+        if (world != null) {
+            throw world.violation(message);
+        }
+    }
+
+    // ---- streams
+
+    public static Stream<?> parallelStream(Collection<?> collection) {
+        return World.current() == null ? collection.parallelStream() : collection.stream();
+    }
+
+    public static BaseStream<?, ?> parallel(BaseStream<?, ?> stream) {
+        return World.current() == null ? stream.parallel() : stream.sequential();
+    }
+
+    public static IntStream parallel(IntStream stream) {
+        return World.current() == null ? stream.parallel() : stream.sequential();
+    }
+
+    public static LongStream parallel(LongStream stream) {
+        return World.current() == null ? stream.parallel() : stream.sequential();
+    }
+
+    public static DoubleStream parallel(DoubleStream stream) {
+        return World.current() == null ? stream.parallel() : stream.sequential();
+    }
+
+    public static Stream<?> stream(Spliterator<?> elements, boolean parallel) {
+        return StreamSupport.stream(elements, parallel && World.current() == null);
+    }
+
+    // ---- executors; thread factories are ignored in a simulation
+
+    public static ExecutorService newFixedThreadPool(int threads) {
+        return newFixedThreadPool(threads, Executors.defaultThreadFactory());
+    }
+
+    public static ExecutorService newFixedThreadPool(int threads, ThreadFactory factory) {
+        return new WorldThreadPool(threads, threads, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), factory);
+    }
+
+    public static ExecutorService newCachedThreadPool() {
+        return newCachedThreadPool(Executors.defaultThreadFactory());
+    }
+
+    public static ExecutorService newCachedThreadPool(ThreadFactory factory) {
+        return new WorldThreadPool(0, UNBOUNDED, 1, TimeUnit.MINUTES, new SynchronousQueue<>(), factory);
+    }
+
+    public static ExecutorService newSingleThreadExecutor() {
+        return newSingleThreadExecutor(Executors.defaultThreadFactory());
+    }
+
+    public static ExecutorService newSingleThreadExecutor(ThreadFactory factory) {
+        return new WorldExecutorService(Executors.newSingleThreadExecutor(factory), 1);
+    }
+
+    public static ExecutorService newWorkStealingPool() {
+        return newWorkStealingPool(RandomHooks.availableProcessors(Runtime.getRuntime()));
+    }
+
+    public static ExecutorService newWorkStealingPool(int parallelism) {
+        return new WorldForkJoinPool(parallelism, ForkJoinPool.defaultForkJoinWorkerThreadFactory, null, true);
+    }
+
+    public static ExecutorService newThreadPerTaskExecutor(ThreadFactory factory) {
+        return new WorldExecutorService(
+                (ExecutorService) invokeNewerJdkMethod(
+                        Executors.class, null, "newThreadPerTaskExecutor", ThreadFactory.class, factory),
+                UNBOUNDED);
+    }
+
+    public static ExecutorService newVirtualThreadPerTaskExecutor() {
+        return new WorldExecutorService(
+                (ExecutorService)
+                        invokeNewerJdkMethod(Executors.class, null, "newVirtualThreadPerTaskExecutor", null, null),
+                UNBOUNDED);
+    }
+
+    public static ScheduledExecutorService newSingleThreadScheduledExecutor() {
+        return newSingleThreadScheduledExecutor(Executors.defaultThreadFactory());
+    }
+
+    public static ScheduledExecutorService newSingleThreadScheduledExecutor(ThreadFactory factory) {
+        return Executors.unconfigurableScheduledExecutorService(new WorldScheduledPool(1, factory));
+    }
+
+    public static ScheduledExecutorService newScheduledThreadPool(int threads) {
+        return newScheduledThreadPool(threads, Executors.defaultThreadFactory());
+    }
+
+    public static ScheduledExecutorService newScheduledThreadPool(int threads, ThreadFactory factory) {
+        return new WorldScheduledPool(threads, factory);
+    }
+
+    /**
+     * Returns the method that {@code Method.invoke} is to call. Libraries that also run on older JDKs create their executors
+     * and virtual threads reflectively.
+     */
+    public static Method reflected(Method method) {
+        var type = method.getDeclaringClass();
+        if ((type != Executors.class && type != Thread.class) || !Modifier.isStatic(method.getModifiers())) {
+            return method;
+        }
+        try {
+            return ThreadHooks.class.getMethod(method.getName(), method.getParameterTypes());
+        } catch (NoSuchMethodException notRedirected) {
+            return method;
+        }
+    }
+
+    // ---- threads
+
+    /**
+     * Replaces {@code thread.start()}. If a subclass overrides {@code start}, the override runs, and its
+     * {@code super.start()} reaches {@link #start(Thread, Class)}.
+     */
+    public static void start(Thread thread) {
+        var world = World.current();
+        // Log4j, which is not instrumented, has its thread started by the Disruptor library, which is.
+        if (thread.getClass().getName().startsWith("org.apache.logging.")) {
+            thread.start();
+            return;
+        }
+        StaticWork.starts("a thread");
+        if (world != null && thread.getClass().getName().equals("java.lang.VirtualThread")) {
+            throw world.violation(
+                    "a virtual thread that was created reflectively or before the simulation cannot be simulated:"
+                            + " use Thread.ofVirtual() directly, or configure the library to use platform threads");
+        }
+        if (world == null || overridesStart(thread)) {
+            thread.start();
+        } else {
+            world.started().start(thread);
+        }
+    }
+
+    private static boolean overridesStart(Thread thread) {
+        try {
+            return thread.getClass().getMethod("start").getDeclaringClass() != Thread.class;
+        } catch (NoSuchMethodException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+
+    /** Replaces {@code super.start()} in the given {@code Thread} subclass. */
+    public static void start(Thread thread, Class<?> kind) throws Throwable {
+        StaticWork.starts("a thread");
+        var world = World.current();
+        if (world == null) {
+            MethodHandles.privateLookupIn(kind, MethodHandles.lookup())
+                    .findSpecial(Thread.class, "start", MethodType.methodType(void.class), kind)
+                    .invoke(thread);
+        } else {
+            world.started().start(thread);
+        }
+    }
+
+    public static void join(Thread thread) throws InterruptedException {
+        join(thread, 0);
+    }
+
+    public static void join(Thread thread, long millis) throws InterruptedException {
+        var world = World.current();
+        if (world == null || !world.started().contains(thread)) {
+            thread.join(millis);
+        } else {
+            WaitHooks.await(
+                    world,
+                    () -> !world.started().isAlive(thread),
+                    millis == 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(millis),
+                    "Thread.join");
+        }
+    }
+
+    public static void join(Thread thread, long millis, int nanos) throws InterruptedException {
+        join(thread, nanos > 0 && millis < Long.MAX_VALUE ? millis + 1 : millis);
+    }
+
+    public static boolean join(Thread thread, Duration timeout) throws InterruptedException {
+        timedJoin(TimeUnit.NANOSECONDS, thread, TimeUnit.NANOSECONDS.convert(timeout));
+        return !isAlive(thread);
+    }
+
+    public static void timedJoin(TimeUnit unit, Thread thread, long timeout) throws InterruptedException {
+        if (timeout > 0) {
+            join(thread, unit.toMillis(timeout), (int) (unit.toNanos(timeout) % 1_000_000));
+        }
+    }
+
+    /** Returns the thread that the application started, rather than the simulation's thread that stands in for it. */
+    public static Thread currentThread() {
+        var thread = Thread.currentThread();
+        var world = thread instanceof TaskThread ? World.current() : null;
+        return world == null ? thread : world.started().runBy(thread);
+    }
+
+    public static boolean isInterrupted(Thread thread) {
+        var world = World.current();
+        return (world == null ? thread : world.started().workerOf(thread)).isInterrupted();
+    }
+
+    public static boolean isAlive(Thread thread) {
+        var world = World.current();
+        return world == null ? thread.isAlive() : world.started().isAlive(thread);
+    }
+
+    public static boolean cancel(TimerTask task) {
+        return WorldTimer.cancel(task);
+    }
+
+    public static void interrupt(Thread thread) {
+        var world = World.current();
+        if (world == null) {
+            thread.interrupt();
+        } else {
+            world.started().interrupt(thread);
+        }
+    }
+
+    public static Thread startVirtualThread(Runnable task) {
+        return start(invokeNewerJdkMethod(Thread.class, null, "ofVirtual", null, null), task);
+    }
+
+    public static Thread start(Object builder, Runnable task) {
+        var thread = unstarted(builder, task);
+        start(thread);
+        return thread;
+    }
+
+    public static Thread unstarted(Object builder, Runnable task) {
+        return runnable(
+                (Thread) invokeNewerJdkMethod(threadBuilder(), builder, "unstarted", Runnable.class, task), task);
+    }
+
+    public static ThreadFactory factory(Object builder) {
+        var real = (ThreadFactory) invokeNewerJdkMethod(threadBuilder(), builder, "factory", null, null);
+        return task -> runnable(real.newThread(task), task);
+    }
+
+    /** Returns a platform thread in a simulation, because the {@code run} method of a virtual thread does nothing. */
+    private static Thread runnable(Thread built, Runnable task) {
+        if (World.current() == null) {
+            return built;
+        }
+        var thread = new Thread(task, built.getName());
+        thread.setDaemon(built.isDaemon());
+        thread.setUncaughtExceptionHandler(built.getUncaughtExceptionHandler());
+        return thread;
+    }
+
+    private static Class<?> threadBuilder() {
+        try {
+            return Class.forName("java.lang.Thread$Builder");
+        } catch (ClassNotFoundException unknown) {
+            throw new IllegalStateException(unknown);
+        }
+    }
+
+    private static Object invokeNewerJdkMethod(
+            Class<?> type,
+            @Nullable Object receiver,
+            String name,
+            @Nullable Class<?> parameter,
+            @Nullable Object argument) {
+        try {
+            var method = parameter == null ? type.getMethod(name) : type.getMethod(name, parameter);
+            return parameter == null ? method.invoke(receiver) : method.invoke(receiver, argument);
+        } catch (InvocationTargetException thrown) {
+            throw thrown.getCause() instanceof RuntimeException unchecked
+                    ? unchecked
+                    : new IllegalStateException(thrown);
+        } catch (ReflectiveOperationException missing) {
+            throw new IllegalStateException("this JDK has no " + type.getName() + "." + name, missing);
+        }
+    }
+}

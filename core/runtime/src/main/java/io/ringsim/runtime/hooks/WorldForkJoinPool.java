@@ -1,0 +1,357 @@
+package io.ringsim.runtime.hooks;
+
+import io.ringsim.runtime.RealWorld;
+import io.ringsim.runtime.hooks.WorldExecutor.Timing;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinTask;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The class that the Java agent uses in place of {@code ForkJoinPool}, also as the superclass of
+ * application subclasses. The caller's simulation runs the tasks; {@link ForkJoinHooks} handles their subtasks.
+ */
+@RealWorld("behaves like ForkJoinPool outside a simulation")
+@API(status = API.Status.INTERNAL)
+@SuppressWarnings("this-escape") // creating the binding calls no overridable method
+public class WorldForkJoinPool extends ForkJoinPool {
+    /** Stands in for the JDK's common pool, to which it passes the tasks from outside a simulation. */
+    static final WorldForkJoinPool COMMON = new WorldForkJoinPool(true);
+
+    private final PoolBinding binding;
+    private final boolean isCommon;
+
+    /** The number of simulated threads is unlimited, as it is for {@code supplyAsync}. */
+    private WorldForkJoinPool(boolean isCommon) {
+        super(getCommonPoolParallelism());
+        this.isCommon = isCommon;
+        this.binding = PoolBinding.shared(() -> new WorldExecutor.Fixed(Integer.MAX_VALUE, false, false));
+    }
+
+    public WorldForkJoinPool() {
+        this(RandomHooks.availableProcessors(Runtime.getRuntime()));
+    }
+
+    public WorldForkJoinPool(int parallelism) {
+        this(parallelism, defaultForkJoinWorkerThreadFactory, null, false);
+    }
+
+    public WorldForkJoinPool(
+            int parallelism,
+            ForkJoinWorkerThreadFactory factory,
+            Thread.@Nullable UncaughtExceptionHandler handler,
+            boolean isAsync) {
+        super(parallelism, factory, handler, isAsync);
+        this.isCommon = false;
+        this.binding = bind(parallelism);
+    }
+
+    public WorldForkJoinPool(
+            int parallelism,
+            ForkJoinWorkerThreadFactory factory,
+            Thread.@Nullable UncaughtExceptionHandler handler,
+            boolean isAsync,
+            int core,
+            int maximum,
+            int minimumRunnable,
+            Predicate<? super ForkJoinPool> saturate,
+            long keepAlive,
+            TimeUnit unit) {
+        super(parallelism, factory, handler, isAsync, core, maximum, minimumRunnable, saturate, keepAlive, unit);
+        this.isCommon = false;
+        this.binding = bind(parallelism);
+    }
+
+    private PoolBinding bind(int parallelism) {
+        return new PoolBinding(getClass(), isOwner -> new WorldExecutor.Fixed(parallelism, super.isShutdown(), true));
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        var simulated = binding.simulated();
+        if (simulated != null) {
+            simulated.execute(task);
+        } else if (!isCommon) {
+            super.execute(task);
+        } else if (task instanceof CompletableFuture.AsynchronousCompletionTask) {
+            FutureHooks.executor().execute(task); // CompletableFuture avoids a common pool that has only one thread
+        } else {
+            commonPool().execute(task);
+        }
+    }
+
+    @Override
+    public void execute(ForkJoinTask<?> task) {
+        var simulated = binding.simulated();
+        if (simulated != null) {
+            simulated.execute(() -> ForkJoinHooks.run(task));
+        } else if (isCommon) {
+            commonPool().execute(task);
+        } else {
+            super.execute(task);
+        }
+    }
+
+    private static <T> ForkJoinTask<T> start(WorldExecutor simulated, ForkJoinTask<T> task) {
+        simulated.execute(() -> ForkJoinHooks.run(task));
+        return task;
+    }
+
+    @Override
+    public <T> T invoke(ForkJoinTask<T> task) {
+        var simulated = binding.simulated();
+        if (simulated != null) {
+            return ForkJoinHooks.join(start(simulated, task));
+        }
+        return isCommon ? commonPool().invoke(task) : super.invoke(task);
+    }
+
+    @Override
+    public <T> ForkJoinTask<T> submit(ForkJoinTask<T> task) {
+        var simulated = binding.simulated();
+        if (simulated != null) {
+            return start(simulated, task);
+        }
+        return isCommon ? commonPool().submit(task) : super.submit(task);
+    }
+
+    @Override
+    public <T> ForkJoinTask<T> submit(Callable<T> task) {
+        var simulated = binding.simulated();
+        if (simulated != null) {
+            return start(simulated, ForkJoinTask.adapt(task));
+        }
+        return isCommon ? commonPool().submit(task) : super.submit(task);
+    }
+
+    @Override
+    public <T> ForkJoinTask<T> submit(Runnable task, T result) {
+        var simulated = binding.simulated();
+        if (simulated != null) {
+            return start(simulated, ForkJoinTask.adapt(task, result));
+        }
+        return isCommon ? commonPool().submit(task, result) : super.submit(task, result);
+    }
+
+    @Override
+    public ForkJoinTask<?> submit(Runnable task) {
+        var simulated = binding.simulated();
+        if (simulated != null) {
+            return start(simulated, ForkJoinTask.adapt(task));
+        }
+        return isCommon ? commonPool().submit(task) : super.submit(task);
+    }
+
+    /** Calls the JDK reflectively, because its versions declare different checked exceptions. */
+    @Override
+    public <T> List<Future<T>> invokeAll(Collection<? extends Callable<T>> tasks) {
+        var simulated = binding.simulated();
+        if (simulated == null) {
+            return real("invokeAll", List.class, List.of(Collection.class), tasks);
+        }
+        var started = tasks.stream()
+                .map(task -> start(simulated, ForkJoinTask.<T>adapt(task)))
+                .toList();
+        started.forEach(ForkJoinHooks::quietlyJoin);
+        return new ArrayList<>(started);
+    }
+
+    @Override
+    public <T> List<Future<T>> invokeAll(Collection<? extends Callable<T>> tasks, long timeout, TimeUnit unit)
+            throws InterruptedException {
+        var simulated = binding.simulated();
+        if (simulated != null) {
+            return simulated.invokeAll(this, tasks, unit.toNanos(timeout));
+        }
+        return isCommon ? commonPool().invokeAll(tasks, timeout, unit) : super.invokeAll(tasks, timeout, unit);
+    }
+
+    @Override
+    public <T> T invokeAny(Collection<? extends Callable<T>> tasks) throws InterruptedException, ExecutionException {
+        var simulated = binding.simulated();
+        if (simulated != null) {
+            return simulated.invokeAny(this, tasks);
+        }
+        return isCommon ? commonPool().invokeAny(tasks) : super.invokeAny(tasks);
+    }
+
+    @Override
+    public <T> T invokeAny(Collection<? extends Callable<T>> tasks, long timeout, TimeUnit unit)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        var simulated = binding.simulated();
+        if (simulated != null) {
+            return simulated.invokeAny(this, tasks, unit.toNanos(timeout));
+        }
+        return isCommon ? commonPool().invokeAny(tasks, timeout, unit) : super.invokeAny(tasks, timeout, unit);
+    }
+
+    @Override
+    public void shutdown() {
+        if (isCommon) {
+            return;
+        }
+        var simulated = binding.simulated();
+        if (simulated == null) {
+            super.shutdown();
+        } else {
+            simulated.shutdown();
+        }
+    }
+
+    @Override
+    public List<Runnable> shutdownNow() {
+        if (isCommon) {
+            return List.of();
+        }
+        var simulated = binding.simulated();
+        return simulated == null ? super.shutdownNow() : simulated.shutdownNow();
+    }
+
+    @Override
+    public boolean isShutdown() {
+        var simulated = binding.simulated();
+        return simulated == null ? super.isShutdown() : simulated.isShutdown();
+    }
+
+    @Override
+    public boolean isTerminated() {
+        var simulated = binding.simulated();
+        return simulated == null ? super.isTerminated() : simulated.isTerminated();
+    }
+
+    @Override
+    public boolean awaitTermination(long timeout, TimeUnit unit) throws InterruptedException {
+        if (isCommon) {
+            awaitQuiescence(timeout, unit);
+            return false;
+        }
+        var simulated = binding.simulated();
+        return simulated == null ? super.awaitTermination(timeout, unit) : simulated.awaitTermination(timeout, unit);
+    }
+
+    @Override
+    public boolean isTerminating() {
+        var simulated = binding.simulated();
+        return simulated == null ? super.isTerminating() : simulated.isShutdown() && !simulated.isTerminated();
+    }
+
+    @Override
+    public boolean isQuiescent() {
+        var simulated = binding.simulated();
+        if (simulated != null) {
+            return simulated.isIdle();
+        }
+        return isCommon ? commonPool().isQuiescent() : super.isQuiescent();
+    }
+
+    @Override
+    public boolean awaitQuiescence(long timeout, TimeUnit unit) {
+        var simulated = binding.simulated();
+        if (simulated != null) {
+            return simulated.world().await(simulated::isIdle, unit.toNanos(timeout), "ForkJoinPool.awaitQuiescence");
+        }
+        return isCommon ? commonPool().awaitQuiescence(timeout, unit) : super.awaitQuiescence(timeout, unit);
+    }
+
+    @Override
+    public int getActiveThreadCount() {
+        var simulated = binding.simulated();
+        if (simulated != null) {
+            return simulated.active();
+        }
+        return isCommon ? commonPool().getActiveThreadCount() : super.getActiveThreadCount();
+    }
+
+    @Override
+    public int getParallelism() {
+        return isCommon ? ForkJoinHooks.getCommonPoolParallelism() : super.getParallelism();
+    }
+
+    // ---- overrides of the methods of newer JDKs
+
+    public void close() {
+        var simulated = binding.simulated();
+        if (simulated == null) {
+            real("close", void.class, List.of());
+        } else if (!isCommon) {
+            simulated.shutdown();
+            simulated.world().await(simulated::isTerminated, "ForkJoinPool.close");
+        }
+    }
+
+    public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
+        var simulated = binding.simulated();
+        return simulated == null
+                ? real(
+                        "schedule",
+                        ScheduledFuture.class,
+                        List.of(Runnable.class, long.class, TimeUnit.class),
+                        task,
+                        delay,
+                        unit)
+                : simulated.schedule(Executors.callable(task), Timing.once(delay, unit), future -> future);
+    }
+
+    public <V> ScheduledFuture<V> schedule(Callable<V> task, long delay, TimeUnit unit) {
+        var simulated = binding.simulated();
+        return simulated == null
+                ? real(
+                        "schedule",
+                        ScheduledFuture.class,
+                        List.of(Callable.class, long.class, TimeUnit.class),
+                        task,
+                        delay,
+                        unit)
+                : simulated.schedule(task, Timing.once(delay, unit), future -> future);
+    }
+
+    public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, long delay, long period, TimeUnit unit) {
+        return schedulePeriodic(task, delay, period, unit, true);
+    }
+
+    public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, long delay, long period, TimeUnit unit) {
+        return schedulePeriodic(task, delay, period, unit, false);
+    }
+
+    private ScheduledFuture<?> schedulePeriodic(
+            Runnable task, long delay, long period, TimeUnit unit, boolean isFixedRate) {
+        var simulated = binding.simulated();
+        if (simulated != null) {
+            var timing = Timing.every(delay, period, unit, isFixedRate);
+            return simulated.schedule(Executors.callable(task), timing, future -> future);
+        }
+        var method = isFixedRate ? "scheduleAtFixedRate" : "scheduleWithFixedDelay";
+        List<Class<?>> parameters = List.of(Runnable.class, long.class, long.class, TimeUnit.class);
+        return real(method, ScheduledFuture.class, parameters, task, delay, period, unit);
+    }
+
+    /** Calls the JDK's implementation of a method, and passes its exceptions on unchanged. */
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
+    private <T> T real(String name, Class<?> result, List<Class<?>> parameters, Object... arguments) {
+        var type = MethodType.methodType(result, parameters);
+        var lookup = MethodHandles.lookup();
+        try {
+            var method = isCommon
+                    ? lookup.bind(commonPool(), name, type)
+                    : lookup.findSpecial(ForkJoinPool.class, name, type, WorldForkJoinPool.class)
+                            .bindTo(this);
+            return (T) method.invokeWithArguments(arguments);
+        } catch (Throwable thrown) {
+            return new scala.util.Failure<T>(thrown).get();
+        }
+    }
+}

@@ -1,0 +1,292 @@
+package io.ringsim.runtime.hooks;
+
+import io.ringsim.runtime.RealWorld;
+import io.ringsim.runtime.StaticWork;
+import io.ringsim.runtime.hooks.WorldExecutor.Timing;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionHandler;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The class that the Java agent uses in place of {@code ScheduledThreadPoolExecutor}, also as the superclass of
+ * application subclasses. The caller's simulation runs the tasks in virtual time.
+ */
+@RealWorld("behaves like ScheduledThreadPoolExecutor outside a simulation")
+@API(status = API.Status.INTERNAL)
+@SuppressWarnings("this-escape") // creating the binding calls no overridable method
+public class WorldScheduledPool extends ScheduledThreadPoolExecutor {
+    private final PoolBinding binding = new PoolBinding(getClass(), Policy::new);
+
+    public WorldScheduledPool(int core) {
+        super(core);
+    }
+
+    public WorldScheduledPool(int core, ThreadFactory factory) {
+        super(core, factory);
+    }
+
+    public WorldScheduledPool(int core, RejectedExecutionHandler rejected) {
+        super(core, rejected);
+    }
+
+    public WorldScheduledPool(int core, ThreadFactory factory, RejectedExecutionHandler rejected) {
+        super(core, factory, rejected);
+    }
+
+    /** Takes the sizes, the rejection handler and the callbacks from the enclosing pool. */
+    private final class Policy implements WorldExecutor.PoolPolicy {
+        private final boolean isOwner;
+        private final BlockingQueue<Runnable> queue;
+
+        private Policy(boolean isOwner) {
+            this.isOwner = isOwner;
+            this.queue = new LinkedBlockingQueue<>();
+        }
+
+        @Override
+        public int core() {
+            return getCorePoolSize();
+        }
+
+        @Override
+        public boolean runsAfterShutdown(boolean isPeriodic) {
+            return isPeriodic
+                    ? getContinueExistingPeriodicTasksAfterShutdownPolicy()
+                    : getExecuteExistingDelayedTasksAfterShutdownPolicy();
+        }
+
+        @Override
+        public BlockingQueue<Runnable> queue() {
+            return queue;
+        }
+
+        @Override
+        public boolean isShutdown() {
+            return WorldScheduledPool.super.isShutdown();
+        }
+
+        @Override
+        public void reject(Runnable task) {
+            getRejectedExecutionHandler().rejectedExecution(task, WorldScheduledPool.this);
+        }
+
+        @Override
+        public void before(Runnable task) {
+            beforeExecute(Thread.currentThread(), task);
+        }
+
+        @Override
+        public void after(Runnable task, @Nullable Throwable thrown) {
+            afterExecute(task, thrown);
+        }
+
+        @Override
+        public void terminated() {
+            if (isOwner) {
+                WorldScheduledPool.super.shutdown(); // calls terminated()
+            } else {
+                WorldScheduledPool.this.terminated();
+            }
+        }
+    }
+
+    /** Lets an exception end the run, unless a subclass may rely on the JDK's way through {@code schedule}. */
+    @Override
+    public void execute(Runnable task) {
+        var simulated = binding.simulated();
+        if (simulated == null || getClass() != WorldScheduledPool.class) {
+            super.execute(task);
+        } else {
+            simulated.execute(task);
+        }
+    }
+
+    @Override
+    public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
+        var simulated = binding.simulated();
+        return simulated == null
+                ? super.schedule(task, delay, unit)
+                : simulated.schedule(
+                        Executors.callable(task), Timing.once(delay, unit), future -> decorateTask(task, future));
+    }
+
+    @Override
+    public <V> ScheduledFuture<V> schedule(Callable<V> task, long delay, TimeUnit unit) {
+        var simulated = binding.simulated();
+        return simulated == null
+                ? super.schedule(task, delay, unit)
+                : simulated.schedule(task, Timing.once(delay, unit), future -> decorateTask(task, future));
+    }
+
+    @Override
+    public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, long delay, long period, TimeUnit unit) {
+        var simulated = binding.simulated();
+        return simulated == null
+                ? super.scheduleAtFixedRate(noted(task), delay, period, unit)
+                : simulated.schedule(
+                        Executors.callable(task),
+                        Timing.every(delay, period, unit, true),
+                        future -> decorateTask(task, future));
+    }
+
+    @Override
+    public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, long delay, long period, TimeUnit unit) {
+        var simulated = binding.simulated();
+        return simulated == null
+                ? super.scheduleWithFixedDelay(noted(task), delay, period, unit)
+                : simulated.schedule(
+                        Executors.callable(task),
+                        Timing.every(delay, period, unit, false),
+                        future -> decorateTask(task, future));
+    }
+
+    private static Runnable noted(Runnable periodic) {
+        StaticWork.starts("a periodic task");
+        return periodic;
+    }
+
+    @Override
+    public BlockingQueue<Runnable> getQueue() {
+        var simulated = binding.simulated();
+        return simulated == null ? super.getQueue() : simulated.waiting();
+    }
+
+    @Override
+    public <T> List<Future<T>> invokeAll(Collection<? extends Callable<T>> tasks) throws InterruptedException {
+        var simulated = binding.simulated();
+        return simulated == null ? super.invokeAll(tasks) : simulated.invokeAll(this, tasks, Long.MAX_VALUE);
+    }
+
+    @Override
+    public <T> List<Future<T>> invokeAll(Collection<? extends Callable<T>> tasks, long timeout, TimeUnit unit)
+            throws InterruptedException {
+        var simulated = binding.simulated();
+        return simulated == null
+                ? super.invokeAll(tasks, timeout, unit)
+                : simulated.invokeAll(this, tasks, unit.toNanos(timeout));
+    }
+
+    @Override
+    public <T> T invokeAny(Collection<? extends Callable<T>> tasks) throws InterruptedException, ExecutionException {
+        var simulated = binding.simulated();
+        return simulated == null ? super.invokeAny(tasks) : simulated.invokeAny(this, tasks);
+    }
+
+    @Override
+    public <T> T invokeAny(Collection<? extends Callable<T>> tasks, long timeout, TimeUnit unit)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        var simulated = binding.simulated();
+        return simulated == null
+                ? super.invokeAny(tasks, timeout, unit)
+                : simulated.invokeAny(this, tasks, unit.toNanos(timeout));
+    }
+
+    @Override
+    public void shutdown() {
+        var simulated = binding.simulated();
+        if (simulated == null) {
+            super.shutdown();
+        } else {
+            simulated.shutdown();
+        }
+    }
+
+    @Override
+    public List<Runnable> shutdownNow() {
+        var simulated = binding.simulated();
+        return simulated == null ? super.shutdownNow() : simulated.shutdownNow();
+    }
+
+    @Override
+    public boolean isShutdown() {
+        var simulated = binding.simulated();
+        return simulated == null ? super.isShutdown() : simulated.isShutdown();
+    }
+
+    @Override
+    public boolean isTerminated() {
+        var simulated = binding.simulated();
+        return simulated == null ? super.isTerminated() : simulated.isTerminated();
+    }
+
+    @Override
+    public boolean awaitTermination(long timeout, TimeUnit unit) throws InterruptedException {
+        var simulated = binding.simulated();
+        return simulated == null ? super.awaitTermination(timeout, unit) : simulated.awaitTermination(timeout, unit);
+    }
+
+    @Override
+    public boolean isTerminating() {
+        var simulated = binding.simulated();
+        return simulated == null ? super.isTerminating() : simulated.isShutdown() && !simulated.isTerminated();
+    }
+
+    @Override
+    public int getActiveCount() {
+        var simulated = binding.simulated();
+        return simulated == null ? super.getActiveCount() : simulated.active();
+    }
+
+    @Override
+    public int getPoolSize() {
+        var simulated = binding.simulated();
+        return simulated == null ? super.getPoolSize() : simulated.active();
+    }
+
+    @Override
+    public int getLargestPoolSize() {
+        var simulated = binding.simulated();
+        return simulated == null ? super.getLargestPoolSize() : simulated.largest();
+    }
+
+    @Override
+    public long getTaskCount() {
+        var simulated = binding.simulated();
+        return simulated == null ? super.getTaskCount() : simulated.taskCount();
+    }
+
+    @Override
+    public long getCompletedTaskCount() {
+        var simulated = binding.simulated();
+        return simulated == null ? super.getCompletedTaskCount() : simulated.completed();
+    }
+
+    @Override
+    public boolean remove(Runnable task) {
+        var simulated = binding.simulated();
+        return simulated == null ? super.remove(task) : simulated.removeIf(task::equals);
+    }
+
+    @Override
+    public void purge() {
+        var simulated = binding.simulated();
+        if (simulated == null) {
+            super.purge();
+        } else {
+            simulated.removeIf(task -> task instanceof Future<?> future && future.isCancelled());
+        }
+    }
+
+    @Override
+    public boolean prestartCoreThread() {
+        return binding.simulated() == null && super.prestartCoreThread();
+    }
+
+    @Override
+    public int prestartAllCoreThreads() {
+        return binding.simulated() == null ? super.prestartAllCoreThreads() : 0;
+    }
+}

@@ -1,0 +1,309 @@
+package io.ringsim.runtime.hooks;
+
+import io.ringsim.runtime.RealWorld;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.PriorityBlockingQueue;
+import java.util.concurrent.RejectedExecutionHandler;
+import java.util.concurrent.RunnableFuture;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The class that the Java agent uses in place of {@code ThreadPoolExecutor}, also as the superclass of
+ * application subclasses. The caller's simulation schedules the tasks, and honours the pool's queue, sizes and
+ * rejection policy.
+ */
+@RealWorld("behaves like ThreadPoolExecutor outside a simulation")
+@API(status = API.Status.INTERNAL)
+@SuppressWarnings("this-escape") // creating the binding calls no overridable method
+public class WorldThreadPool extends ThreadPoolExecutor {
+    private final PoolBinding binding = new PoolBinding(getClass(), Policy::new);
+
+    public WorldThreadPool(int core, int maximum, long keepAlive, TimeUnit unit, BlockingQueue<Runnable> queue) {
+        super(core, maximum, keepAlive, unit, queue);
+    }
+
+    public WorldThreadPool(
+            int core,
+            int maximum,
+            long keepAlive,
+            TimeUnit unit,
+            BlockingQueue<Runnable> queue,
+            ThreadFactory factory) {
+        super(core, maximum, keepAlive, unit, queue, factory);
+    }
+
+    public WorldThreadPool(
+            int core,
+            int maximum,
+            long keepAlive,
+            TimeUnit unit,
+            BlockingQueue<Runnable> queue,
+            RejectedExecutionHandler rejected) {
+        super(core, maximum, keepAlive, unit, queue, rejected);
+    }
+
+    public WorldThreadPool(
+            int core,
+            int maximum,
+            long keepAlive,
+            TimeUnit unit,
+            BlockingQueue<Runnable> queue,
+            ThreadFactory factory,
+            RejectedExecutionHandler rejected) {
+        super(core, maximum, keepAlive, unit, queue, factory, rejected);
+    }
+
+    /** Takes the sizes, the rejection handler and the callbacks from the enclosing pool. */
+    private final class Policy implements WorldExecutor.PoolPolicy {
+        private final boolean isOwner;
+        private final BlockingQueue<Runnable> queue;
+
+        private Policy(boolean isOwner) {
+            this.isOwner = isOwner;
+            this.queue = isOwner ? WorldThreadPool.super.getQueue() : similarQueue();
+        }
+
+        @Override
+        public int core() {
+            return getCorePoolSize();
+        }
+
+        @Override
+        public int maximum() {
+            return getMaximumPoolSize();
+        }
+
+        @Override
+        public BlockingQueue<Runnable> queue() {
+            return queue;
+        }
+
+        @Override
+        public boolean isShutdown() {
+            return WorldThreadPool.super.isShutdown();
+        }
+
+        @Override
+        public void reject(Runnable task) {
+            getRejectedExecutionHandler().rejectedExecution(task, WorldThreadPool.this);
+        }
+
+        @Override
+        public void before(Runnable task) {
+            beforeExecute(Thread.currentThread(), task);
+        }
+
+        @Override
+        public void after(Runnable task, @Nullable Throwable thrown) {
+            afterExecute(task, thrown);
+        }
+
+        @Override
+        public void terminated() {
+            if (isOwner) {
+                WorldThreadPool.super.shutdown(); // calls terminated()
+            } else {
+                WorldThreadPool.this.terminated();
+            }
+        }
+    }
+
+    /** Returns an empty queue with the order and capacity of the pool's queue, from which real threads may be taking. */
+    private BlockingQueue<Runnable> similarQueue() {
+        var real = super.getQueue();
+        if (real instanceof PriorityBlockingQueue<Runnable> ordered) {
+            return new PriorityBlockingQueue<>(1, ordered.comparator());
+        }
+        int capacity = (int) Math.min(Integer.MAX_VALUE, (long) real.remainingCapacity() + real.size());
+        return capacity == 0 ? new SynchronousQueue<>() : new LinkedBlockingQueue<>(capacity);
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        var simulated = binding.simulated();
+        if (simulated == null) {
+            super.execute(task);
+        } else {
+            simulated.execute(task);
+        }
+    }
+
+    @Override
+    protected <T> RunnableFuture<T> newTaskFor(Callable<T> task) {
+        var simulated = binding.simulated();
+        return simulated == null ? super.newTaskFor(task) : simulated.newTaskFor(task);
+    }
+
+    @Override
+    protected <T extends @Nullable Object> RunnableFuture<T> newTaskFor(Runnable task, T value) {
+        var simulated = binding.simulated();
+        return simulated == null ? super.newTaskFor(task, value) : simulated.newTaskFor(task, value);
+    }
+
+    @Override
+    public BlockingQueue<Runnable> getQueue() {
+        var simulated = binding.simulated();
+        return simulated == null ? super.getQueue() : simulated.queue();
+    }
+
+    @Override
+    public void setCorePoolSize(int size) {
+        var simulated = binding.simulated();
+        if (simulated == null) {
+            super.setCorePoolSize(size);
+        } else {
+            resize(simulated, size);
+        }
+    }
+
+    /** Hides the queued tasks from the superclass, which would start real threads for them. */
+    private void resize(WorldExecutor simulated, int size) {
+        var queued = new ArrayList<Runnable>();
+        simulated.queue().drainTo(queued);
+        try {
+            super.setCorePoolSize(size);
+        } finally {
+            simulated.queue().addAll(queued);
+        }
+        simulated.startQueued();
+    }
+
+    @Override
+    public <T> List<Future<T>> invokeAll(Collection<? extends Callable<T>> tasks) throws InterruptedException {
+        var simulated = binding.simulated();
+        return simulated == null ? super.invokeAll(tasks) : simulated.invokeAll(this, tasks, Long.MAX_VALUE);
+    }
+
+    @Override
+    public <T> List<Future<T>> invokeAll(Collection<? extends Callable<T>> tasks, long timeout, TimeUnit unit)
+            throws InterruptedException {
+        var simulated = binding.simulated();
+        return simulated == null
+                ? super.invokeAll(tasks, timeout, unit)
+                : simulated.invokeAll(this, tasks, unit.toNanos(timeout));
+    }
+
+    @Override
+    public <T> T invokeAny(Collection<? extends Callable<T>> tasks) throws InterruptedException, ExecutionException {
+        var simulated = binding.simulated();
+        return simulated == null ? super.invokeAny(tasks) : simulated.invokeAny(this, tasks);
+    }
+
+    @Override
+    public <T> T invokeAny(Collection<? extends Callable<T>> tasks, long timeout, TimeUnit unit)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        var simulated = binding.simulated();
+        return simulated == null
+                ? super.invokeAny(tasks, timeout, unit)
+                : simulated.invokeAny(this, tasks, unit.toNanos(timeout));
+    }
+
+    @Override
+    public void shutdown() {
+        var simulated = binding.simulated();
+        if (simulated == null) {
+            super.shutdown();
+        } else {
+            simulated.shutdown();
+        }
+    }
+
+    @Override
+    public List<Runnable> shutdownNow() {
+        var simulated = binding.simulated();
+        return simulated == null ? super.shutdownNow() : simulated.shutdownNow();
+    }
+
+    @Override
+    public boolean isShutdown() {
+        var simulated = binding.simulated();
+        return simulated == null ? super.isShutdown() : simulated.isShutdown();
+    }
+
+    @Override
+    public boolean isTerminated() {
+        var simulated = binding.simulated();
+        return simulated == null ? super.isTerminated() : simulated.isTerminated();
+    }
+
+    @Override
+    public boolean awaitTermination(long timeout, TimeUnit unit) throws InterruptedException {
+        var simulated = binding.simulated();
+        return simulated == null ? super.awaitTermination(timeout, unit) : simulated.awaitTermination(timeout, unit);
+    }
+
+    @Override
+    public boolean isTerminating() {
+        var simulated = binding.simulated();
+        return simulated == null ? super.isTerminating() : simulated.isShutdown() && !simulated.isTerminated();
+    }
+
+    @Override
+    public int getActiveCount() {
+        var simulated = binding.simulated();
+        return simulated == null ? super.getActiveCount() : simulated.active();
+    }
+
+    @Override
+    public int getPoolSize() {
+        var simulated = binding.simulated();
+        return simulated == null ? super.getPoolSize() : simulated.active();
+    }
+
+    @Override
+    public int getLargestPoolSize() {
+        var simulated = binding.simulated();
+        return simulated == null ? super.getLargestPoolSize() : simulated.largest();
+    }
+
+    @Override
+    public long getTaskCount() {
+        var simulated = binding.simulated();
+        return simulated == null ? super.getTaskCount() : simulated.taskCount();
+    }
+
+    @Override
+    public long getCompletedTaskCount() {
+        var simulated = binding.simulated();
+        return simulated == null ? super.getCompletedTaskCount() : simulated.completed();
+    }
+
+    @Override
+    public boolean remove(Runnable task) {
+        var simulated = binding.simulated();
+        return simulated == null ? super.remove(task) : simulated.removeIf(task::equals);
+    }
+
+    @Override
+    public void purge() {
+        var simulated = binding.simulated();
+        if (simulated == null) {
+            super.purge();
+        } else {
+            simulated.removeIf(task -> task instanceof Future<?> future && future.isCancelled());
+        }
+    }
+
+    @Override
+    public boolean prestartCoreThread() {
+        return binding.simulated() == null && super.prestartCoreThread();
+    }
+
+    @Override
+    public int prestartAllCoreThreads() {
+        return binding.simulated() == null ? super.prestartAllCoreThreads() : 0;
+    }
+}

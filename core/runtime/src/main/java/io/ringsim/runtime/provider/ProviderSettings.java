@@ -1,0 +1,32 @@
+package io.ringsim.runtime.provider;
+
+import akka.actor.ActorSystem;
+import akka.actor.ProviderSelection;
+
+/**
+ * Patches Akka's settings to report the actor ref provider that the application configured. Akka assumes that a custom
+ * provider has no cluster support, which would make the receptionist and {@code Cluster.get} fail. The provider
+ * receives the settings before any other component reads them.
+ */
+final class ProviderSettings {
+    private ProviderSettings() {}
+
+    static ActorSystem.Settings of(ActorSystem.Settings settings, ProviderSelection configured) {
+        set(settings, "HasCluster", configured.hasCluster());
+        set(settings, "ProviderSelectionType", configured);
+        return settings;
+    }
+
+    private static void set(ActorSystem.Settings settings, String name, Object value) {
+        try {
+            var field = ActorSystem.Settings.class.getDeclaredField(name);
+            field.setAccessible(true);
+            field.set(settings, value);
+        } catch (ReflectiveOperationException changed) {
+            throw new IllegalStateException(
+                    "this Akka version is not supported for simulated clusters: ActorSystem.Settings has no field "
+                            + name,
+                    changed);
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package io.ringsim.runtime.provider;
+
+import akka.actor.ActorPath;
+import akka.actor.ActorRef;
+import akka.actor.ActorSystemImpl;
+import akka.actor.Cell;
+import akka.actor.InternalActorRef;
+import akka.actor.Props;
+import akka.actor.RepointableActorRef;
+import akka.actor.UnstartedCell;
+import akka.dispatch.Envelope;
+import akka.dispatch.MailboxType;
+import akka.dispatch.MessageDispatcher;
+import io.ringsim.runtime.MessageObserver;
+import io.ringsim.runtime.VirtualActorCell;
+import io.ringsim.runtime.World;
+
+/** A reference to an asynchronously started actor, backed by a {@link VirtualActorCell}. */
+final class VirtualRepointableRef extends RepointableActorRef {
+    VirtualRepointableRef(
+            ActorSystemImpl system,
+            Props props,
+            MessageDispatcher dispatcher,
+            MailboxType mailboxType,
+            InternalActorRef supervisor,
+            ActorPath path) {
+        super(system, props, dispatcher, mailboxType, supervisor, path);
+    }
+
+    @Override
+    public Cell newCell(UnstartedCell old) {
+        return new VirtualActorCell(system(), this, props(), dispatcher(), supervisor()).init(false, mailboxType());
+    }
+
+    /** Records the sender of an early message, which the guardian sends again when it starts this actor. */
+    @Override
+    public void $bang(Object message, ActorRef sender) {
+        var recording = underlying() instanceof UnstartedCell ? MessageObserver.of(World.of(system())) : null;
+        if (recording == null) {
+            super.$bang(message, sender);
+            return;
+        }
+        var envelope = Envelope.apply(message, sender, system());
+        recording.sent(envelope);
+        underlying().sendMessage(envelope);
+    }
+}

@@ -1,0 +1,153 @@
+package io.ringsim.host.disk;
+
+import io.ringsim.host.cluster.LinesFile;
+import io.ringsim.ring.NodeId;
+import io.ringsim.storage.disk.Disk;
+import io.ringsim.storage.disk.PlatformFiles;
+import io.ringsim.storage.disk.RealDisk;
+import io.ringsim.storage.engine.MultiDirectoryDisk;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The directories of a process, each with a subdirectory for every node. The first data directory is the
+ * {@link HostDirectory}. {@link DirectoryIdentities} ties the others to it. In the other data directories, the file {@value #FIRST} of each node leads to the node's first directory,
+ * where tools find the schema.
+ *
+ * @param data the directories for SSTables, at least one
+ * @param commitLog the directory for commit logs; if empty, the first data directory
+ */
+public record DataDirectories(List<Path> data, Optional<Path> commitLog) {
+
+    private static final String FIRST = "first-directory";
+
+    public DataDirectories {
+        data = List.copyOf(data);
+    }
+
+    /** Returns all directories as absolute paths, starting with the first data directory. */
+    public List<Path> absolute() {
+        return Stream.concat(data.stream(), commitLog.stream())
+                .map(path -> path.toAbsolutePath().normalize())
+                .toList();
+    }
+
+    private List<Path> others() {
+        var paths = absolute();
+        return paths.subList(1, paths.size());
+    }
+
+    /**
+     * Checks that a host may start on the directories. Changes nothing, and needs no lock.
+     *
+     * @throws IOException if a directory is missing, empty, foreign or older than the others, or the first one is no longer first
+     */
+    public void check(DirectorySettings settings) throws IOException {
+        for (var other : others()) {
+            if (Files.exists(other.resolve(DataFormat.FILE))) {
+                throw new DataFormat.Unsupported(
+                        other + " is the first data directory of a host, but the configuration starts with "
+                                + data.get(0) + ". List it first, or use another directory");
+            }
+        }
+        HostDirectory.check(settings);
+        DirectoryIdentities.check(settings, disks());
+    }
+
+    /**
+     * Returns a node's subdirectory in the first data directory, given its subdirectory in another one. Returns empty for
+     * any other directory.
+     *
+     * @throws IOException if the file that names the first directory cannot be read
+     */
+    public static Optional<Path> firstOf(Path nodeDirectory) throws IOException {
+        var file = nodeDirectory.resolve(FIRST);
+        if (!Files.isRegularFile(file)) {
+            return Optional.empty();
+        }
+        try {
+            var target = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+            return Optional.of(nodeDirectory.toRealPath().resolve(target).normalize());
+        } catch (InvalidPathException corrupt) {
+            return Optional.empty(); // The next start rewrites the file.
+        }
+    }
+
+    /** Writes a relative path if there is one, so that a copy of all directories does not refer to the original. */
+    private static synchronized void link(Path other, Path first) throws IOException {
+        var from = other.toRealPath();
+        var to = first.toRealPath();
+        if (!firstOf(from).equals(Optional.of(to))) {
+            var target = Objects.equals(from.getRoot(), to.getRoot()) ? from.relativize(to) : to;
+            new LinesFile(RealDisk.at(from), FIRST).write(List.of(PlatformFiles.withSlashes(target)));
+        }
+    }
+
+    /**
+     * Creates the missing directories, and returns the disks in them. The caller has passed {@link #check}, and holds the
+     * {@link HostDirectory}.
+     *
+     * @throws IOException if a directory cannot be created
+     */
+    public HostDisks open() throws IOException {
+        for (var other : others()) {
+            RealDisk.at(other);
+        }
+        return disks();
+    }
+
+    private HostDisks disks() {
+        var first = HostDisks.in(data.get(0));
+        if (others().isEmpty()) {
+            return first;
+        }
+        return new HostDisks() {
+            @Override
+            public List<Root> roots(Path ignored) {
+                var roots = new ArrayList<Root>();
+                data.forEach(path ->
+                        roots.add(new Root(path, HostDisks.in(path), true, roots.isEmpty() && commitLog.isEmpty())));
+                commitLog.ifPresent(path -> roots.add(new Root(path, HostDisks.in(path), false, true)));
+                return roots;
+            }
+
+            @Override
+            public NodeDisk of(NodeId node) throws IOException {
+                var disks = new ArrayList<Disk>();
+                for (var directory : data) {
+                    disks.add(RealDisk.at(directory.resolve(node.value())));
+                }
+                for (var directory : data.subList(1, data.size())) {
+                    link(directory.resolve(node.value()), data.get(0).resolve(node.value()));
+                }
+                Optional<Disk> log = commitLog.isPresent()
+                        ? Optional.of(RealDisk.at(commitLog.get().resolve(node.value())))
+                        : Optional.empty();
+                return new NodeDisk(new MultiDirectoryDisk(disks, log), () -> 0);
+            }
+
+            @Override
+            public Disk ofHost() throws IOException {
+                return first.ofHost();
+            }
+
+            @Override
+            public List<NodeId> nodes() throws IOException {
+                return first.nodes();
+            }
+
+            @Override
+            public void crash(NodeId node) {
+                first.crash(node);
+            }
+        };
+    }
+}

@@ -1,0 +1,119 @@
+package io.ringsim.host.disk;
+
+import io.ringsim.host.cluster.LinesFile;
+import io.ringsim.storage.disk.RealDisk;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The format version of a data directory, which covers all files below it. The file {@value #FILE} contains the version
+ * as a decimal number, and is written before any other file.
+ */
+public final class DataFormat {
+    /**
+     * The version that this release writes. Raise it when an earlier release could not read, or would misread, a file
+     * that this release writes. A release that raises it must read all earlier versions, and must replace the version in
+     * a directory before it writes anything else there.
+     */
+    public static final int VERSION = 1;
+
+    /** The name of the file in the data directory. */
+    public static final String FILE = "format-version";
+
+    private static final int BYTES_MAX = 64;
+
+    /** The entries that are no data: those of the file system, and those that an interrupted first start leaves. */
+    private static final List<String> NO_DATA = List.of("lost+found", "lock", FILE + ".tmp");
+
+    /** A directory that this release or this configuration cannot use. The message includes the remedy. */
+    public static final class Unsupported extends IOException {
+        private static final long serialVersionUID = 1;
+
+        public Unsupported(String message) {
+            super(message);
+        }
+
+        Unsupported(String message, Throwable cause) {
+            super(message, cause);
+        }
+    }
+
+    private DataFormat() {}
+
+    /**
+     * Checks that this release can use a data directory. Changes nothing. A missing or empty directory passes.
+     *
+     * @throws IOException if the directory has a newer or invalid version, or has files but no version
+     */
+    public static void check(Path directory) throws IOException {
+        if (Files.exists(directory.resolve(FILE))) {
+            checkVersion(directory);
+        } else if (Files.isDirectory(directory) && hasData(directory)) {
+            throw new Unsupported(directory + " is not empty, but has no file " + FILE
+                    + ": its volume is not mounted, or it is no data directory of a RingSim release."
+                    + " Nothing was changed. Mount the volume, or specify another directory");
+        }
+    }
+
+    /**
+     * Checks the version of the data directory that contains a path, if any does. Changes nothing.
+     *
+     * @throws IOException if that directory has a newer or invalid version
+     */
+    public static void checkEnclosing(Path path) throws IOException {
+        for (var above = path.toRealPath(); above != null; above = above.getParent()) {
+            if (Files.isRegularFile(above.resolve(FILE))) {
+                checkVersion(above);
+                return;
+            }
+        }
+    }
+
+    /**
+     * Checks a data directory. If it is new, creates it and writes the version.
+     *
+     * @throws IOException if {@link #check} fails, or the directory cannot be written
+     */
+    public static synchronized void claim(Path directory) throws IOException {
+        check(directory);
+        if (!Files.exists(directory.resolve(FILE))) {
+            new LinesFile(RealDisk.at(directory), FILE).write(List.of(Integer.toString(VERSION), ""));
+        }
+    }
+
+    private static void checkVersion(Path directory) throws IOException {
+        var file = directory.resolve(FILE);
+        String text;
+        try (var in = Files.newInputStream(file)) {
+            text = new String(in.readNBytes(BYTES_MAX), StandardCharsets.US_ASCII).strip();
+        } catch (IOException failed) {
+            throw new IOException(file + " cannot be read; check its owner and permissions", failed);
+        }
+        if (!text.matches("[1-9]\\d{0,17}")) {
+            throw new Unsupported(
+                    file + " does not contain a format version. Nothing was changed. Restore the file from a backup");
+        }
+        if (Long.parseLong(text) > VERSION) {
+            throw new Unsupported(directory + " has data format version " + text + ", which is newer than version "
+                    + VERSION + " of this release. Nothing was changed. Run the release that wrote it, or a later one");
+        }
+    }
+
+    private static boolean hasData(Path directory) throws IOException {
+        try (var entries = Files.newDirectoryStream(directory)) {
+            for (var entry : entries) {
+                var name = String.valueOf(entry.getFileName());
+                if (!name.startsWith(".") && !NO_DATA.contains(name) && (!Files.isDirectory(entry) || hasData(entry))) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (AccessDeniedException denied) {
+            throw new IOException(directory + " cannot be read; check its owner and permissions", denied);
+        }
+    }
+}

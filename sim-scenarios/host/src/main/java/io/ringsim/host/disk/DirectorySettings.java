@@ -1,0 +1,28 @@
+package io.ringsim.host.disk;
+
+import io.ringsim.ring.Location;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Partitioner;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The settings of a host that its directories are checked against. Immutable.
+ *
+ * @param name the name of the host
+ * @param directory the first data directory
+ * @param nodes the configured nodes, each with its datacenter and rack
+ */
+public record DirectorySettings(
+        String name, String cluster, Partitioner partitioner, Path directory, SortedMap<NodeId, Location> nodes) {
+    public DirectorySettings {
+        nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
+    }
+
+    /** Returns whether the text may name a host, and so the directories of its nodes. */
+    public static boolean isHostName(String name) {
+        return name.matches("[A-Za-z0-9_.-]+");
+    }
+}

@@ -1,0 +1,113 @@
+package io.ringsim.host.metrics;
+
+import io.ringsim.data.TableId;
+import io.ringsim.network.remote.HostNetwork;
+import io.ringsim.ring.NodeId;
+import io.ringsim.storage.engine.StoreMetrics;
+import io.ringsim.streaming.StreamState;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * A snapshot of a host's metrics.
+ *
+ * @param stores the storage metrics of each running node
+ * @param down the nodes of the ring that the host sees as down, even if none of its own nodes takes part in the ring
+ * @param clients the number of open CQL connections of each node that listens
+ * @param peers the hosts to which this host has an open connection
+ * @param pastGcGrace the tables whose {@code gc_grace_seconds} is shorter than a time that other hosts have run without this one
+ */
+public record HostMetrics(
+        SortedMap<NodeId, Store> stores,
+        Streams streams,
+        List<NodeId> down,
+        SortedMap<NodeId, Integer> clients,
+        List<HostNetwork.Peer> peers,
+        List<TableId> pastGcGrace) {
+    /**
+     * The metrics of one node's store. Counts and times are totals since the node started.
+     *
+     * @param usedBytes the size of the SSTables and the commit log
+     * @param slowestSync the longest commit log sync of the last minute, including one in progress
+     * @param diskFailures the number of writes, syncs, flushes and compactions that failed
+     * @param diskError the reason why the disk currently rejects writes, if it does
+     * @param quarantined the tables that are not served, each with the reason
+     * @param lostAtReplay descriptions of the corrupt commit log sections that were skipped at the start
+     */
+    public record Store(
+            long freeBytes,
+            long usedBytes,
+            long commitLogBytes,
+            int commitLogSegments,
+            long memtableBytes,
+            long syncs,
+            Duration syncTime,
+            Duration slowestSync,
+            long flushes,
+            long flushedBytes,
+            long compactions,
+            long compactedBytes,
+            long compactingBytes,
+            int sstables,
+            long diskFailures,
+            Optional<String> diskError,
+            SortedMap<TableId, String> quarantined,
+            List<String> lostAtReplay) {
+        public static Store of(StoreMetrics store) {
+            var work = store.work();
+            return new Store(
+                    store.freeBytes(),
+                    store.usedBytes(),
+                    store.log().bytes(),
+                    store.log().segments(),
+                    store.memtableBytes(),
+                    work.syncs(),
+                    work.syncTime(),
+                    work.slowestSync(),
+                    work.flushes(),
+                    work.flushedBytes(),
+                    work.compactions(),
+                    work.compactedBytes(),
+                    work.compactingBytes(),
+                    store.sstables(),
+                    work.failures(),
+                    work.refusal(),
+                    store.quarantined(),
+                    store.leftOut().stream().map(Object::toString).toList());
+        }
+    }
+
+    /**
+     * The streaming metrics of the host's nodes, as totals since the host started.
+     *
+     * @param active the number of sessions in progress
+     * @param transfers the transfers of the running plans
+     */
+    public record Streams(
+            int active, long completed, long failed, long receivedBytes, long sentBytes, List<NodeTransfer> transfers) {
+        public Streams {
+            transfers = List.copyOf(transfers);
+        }
+    }
+
+    /** A transfer of one of the host's nodes. */
+    public record NodeTransfer(NodeId node, StreamState.Transfer transfer) {}
+
+    public HostMetrics {
+        stores = Collections.unmodifiableSortedMap(new TreeMap<>(stores));
+        down = List.copyOf(down);
+        clients = Collections.unmodifiableSortedMap(new TreeMap<>(clients));
+        peers = List.copyOf(peers);
+        pastGcGrace = List.copyOf(pastGcGrace);
+    }
+
+    /** Returns metrics that cover only streaming. */
+    public static HostMetrics of(Streams streams) {
+        return new HostMetrics(
+                Collections.emptySortedMap(), streams, List.of(), Collections.emptySortedMap(), List.of(), List.of());
+    }
+}
