@@ -28,8 +28,10 @@ public record Bootstrap(NodeId node, Location location, List<Token> tokens, Opti
         implements JoinRequest {
     @API(status = API.Status.INTERNAL)
     public static final String DONE = "NORMAL: bootstrap completed";
+
     @API(status = API.Status.INTERNAL)
-    public static final String TOKENS_REQUIRED = "bootstrap requires tokens: only Cassandra 0.6 chooses a token by load";
+    public static final String TOKENS_REQUIRED =
+            "bootstrap requires tokens: only Cassandra 0.6 chooses a token by load";
 
     /** Creates the request with an unmodifiable copy of the tokens. */
     @API(status = API.Status.INTERNAL)

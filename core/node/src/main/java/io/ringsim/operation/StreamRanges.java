@@ -141,4 +141,5 @@ public record StreamRanges(NodeId node, NodeId target, String keyspace, List<Str
                 : new RangeMovement(node, transfers, List.of(), List.of());
     }
 
-    /** Confirms the topology first, because a node with a stale view may no longer be a replica. */}
+    /** Confirms the topology first, because a node with a stale view may no longer be a replica. */
+}

@@ -489,8 +489,9 @@ public final class MessageObserver {
     private String thrown(Throwable cause) {
         return "throws " + recorder.text(cause)
                 + Stream.of(cause.getStackTrace())
-                        .filter(frame ->
-                                !NOT_THE_CALLER.matcher(StableNames.withoutLayer(frame.getClassName())).lookingAt())
+                        .filter(frame -> !NOT_THE_CALLER
+                                .matcher(StableNames.withoutLayer(frame.getClassName()))
+                                .lookingAt())
                         .findFirst()
                         .map(frame -> " at " + frame.getFileName() + ":" + frame.getLineNumber())
                         .orElse("");

@@ -29,9 +29,12 @@ import java.util.regex.Pattern;
 @RealWorld("starts a real ring")
 final class CdsTrainingRun {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final Pattern PORT = Pattern.compile("127\\.0\\.0\\.1:(\\d+)");
+    private static final long OUTPUT_POLL_MILLIS = 20;
+    private static final long STATUS_POLL_MILLIS = 200;
+    private static final String UNREACHABLE_ADDRESS = "127.0.0.1:1";
+    private static final Pattern LOOPBACK_ADDRESS = Pattern.compile("127\\.0\\.0\\.1:(\\d+)");
 
-    private static final String HOST = """
+    private static final String HOST_CONFIG = """
         ringsim.host {
           name = host1, port = %1$d, seeds = ["127.0.0.1:%1$d"], nodes = 2, num-tokens = 4, data-directory = %3$s
           keyspaces.shop { replication { class = SimpleStrategy, replication_factor = 1 }, tables = [orders] }
@@ -88,23 +91,34 @@ final class CdsTrainingRun {
     }
 
     private void runCommands() throws IOException, InterruptedException {
-        int admin = freePort();
-        var live = "127.0.0.1:" + admin;
+        int adminPort = freePort();
+        var adminAddress = "127.0.0.1:" + adminPort;
         var token = Files.createTempFile(folder, "token", ""); // readable only by its owner
         var config = Files.writeString(
                 folder.resolve("host.conf"),
-                HOST.formatted(freePort(), admin, quoted(folder.resolve("data")), quoted(token)));
+                HOST_CONFIG.formatted(freePort(), adminPort, quoted(folder.resolve("data")), quoted(token)));
         Files.writeString(token, "known to this process only");
         var host = new RunningCommand("node", "--config", config.toString());
         var up = new RunningCommand("up", "--port", "0");
+
         var out = folder.resolve("out").toString();
         new RunningCommand("run", "bootstrap", "--out", out).awaitOutput();
-        // Rows, clients and faults, with one seed for each profile.
+        // The chaos suite loads the classes for rows, clients and faults. Each seed uses another profile.
         new RunningCommand("run", "chaos", "--seeds", "1..3", "--out", out).awaitOutput();
-        new RunningCommand("cql", await(up, PORT), "-e", STATEMENTS).awaitOutput();
+
+        new RunningCommand("cql", awaitAddress(up), "-e", STATEMENTS).awaitOutput();
         up.thread.interrupt();
-        awaitNodes(live);
-        var ring = Files.writeString(folder.resolve("ring"), new RunningCommand("ring", "--live", live).awaitOutput());
+
+        awaitNodes(adminAddress);
+        planDecommission(adminAddress);
+        new RunningCommand("admin", "stop", "--live", adminAddress, "--token-file", token.toString()).awaitOutput();
+        up.awaitOutput();
+        host.awaitOutput();
+    }
+
+    private void planDecommission(String adminAddress) throws IOException, InterruptedException {
+        var ring = Files.writeString(
+                folder.resolve("ring"), new RunningCommand("ring", "--live", adminAddress).awaitOutput());
         new RunningCommand(
                         "plan",
                         "decommission",
@@ -117,9 +131,6 @@ final class CdsTrainingRun {
                         "--node",
                         "host1-1")
                 .awaitOutput();
-        new RunningCommand("admin", "stop", "--live", live, "--token-file", token.toString()).awaitOutput();
-        up.awaitOutput();
-        host.awaitOutput();
     }
 
     private static String quoted(Path path) {
@@ -133,26 +144,28 @@ final class CdsTrainingRun {
     }
 
     /**
-     * Waits for the command to print text that matches the pattern, and returns the match. Returns an unreachable
-     * address if the command exits or the wait times out.
+     * Waits for the command to print a loopback address, and returns it. Returns an unreachable address if the command
+     * exits or the wait times out.
      */
-    private static String await(RunningCommand command, Pattern pattern) throws InterruptedException {
-        for (int i = 0; i < TIMEOUT.toMillis() / 20 && command.thread.isAlive(); i++) {
-            var matcher = pattern.matcher(command.output());
+    private static String awaitAddress(RunningCommand command) throws InterruptedException {
+        for (int i = 0; i < TIMEOUT.toMillis() / OUTPUT_POLL_MILLIS && command.thread.isAlive(); i++) {
+            var matcher = LOOPBACK_ADDRESS.matcher(command.output());
             if (matcher.find()) {
                 return matcher.group();
             }
-            Thread.sleep(20);
+            Thread.sleep(OUTPUT_POLL_MILLIS);
         }
-        return "127.0.0.1:1";
+        return UNREACHABLE_ADDRESS;
     }
 
-    private static void awaitNodes(String live) throws InterruptedException {
-        for (int i = 0; i < TIMEOUT.toSeconds() * 5; i++) {
-            if (new RunningCommand("status", "--live", live).awaitOutput().contains("UN  host1-2")) {
+    private static void awaitNodes(String adminAddress) throws InterruptedException {
+        for (int i = 0; i < TIMEOUT.toMillis() / STATUS_POLL_MILLIS; i++) {
+            if (new RunningCommand("status", "--live", adminAddress)
+                    .awaitOutput()
+                    .contains("UN  host1-2")) {
                 return;
             }
-            Thread.sleep(200);
+            Thread.sleep(STATUS_POLL_MILLIS);
         }
     }
 

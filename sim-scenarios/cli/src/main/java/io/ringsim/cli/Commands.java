@@ -3,6 +3,7 @@ package io.ringsim.cli;
 import static java.util.Objects.requireNonNull;
 
 import io.ringsim.cli.host.AdminCommand;
+import io.ringsim.cli.host.AdminParameterOptions;
 import io.ringsim.cli.host.CqlCommand;
 import io.ringsim.cli.host.DumpCommand;
 import io.ringsim.cli.host.HashPasswordCommand;
@@ -28,38 +29,29 @@ import io.ringsim.cli.run.SuiteCommand;
 import io.ringsim.cli.run.TraceCommand;
 import io.ringsim.cli.run.ValidateCommand;
 import io.ringsim.cli.terminal.ExitCode;
-import io.ringsim.cli.terminal.FatalErrors;
 import io.ringsim.cli.terminal.HelpText;
-import io.ringsim.cli.terminal.IoErrors;
 import io.ringsim.cli.terminal.Shell;
+import io.ringsim.cli.terminal.Terminal;
 import io.ringsim.file.PluginJars;
-import io.ringsim.host.disk.DataFormat;
 import io.ringsim.input.BadInputException;
-import io.ringsim.input.Problem;
-import io.ringsim.plugin.PluginException;
-import io.ringsim.report.RunFolderException;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.concurrent.CancellationException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.IFactory;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Builds the picocli command line with all subcommands, and maps their exceptions to messages and exit codes. */
+/** Builds the picocli command line with all subcommands, and executes it. */
 @Command(
         name = "ringsim",
         description = "RingSim is a deterministic simulation framework for Cassandra-style rings.",
@@ -78,6 +70,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "  ringsim help run"
         })
 public final class Commands {
+    private static final int MIN_HELP_WIDTH = 60;
+    private static final int MAX_HELP_WIDTH = 120;
+
     /** The commands for one task, which the help lists together. */
     private record Group(String heading, List<Class<?>> commands) {}
 
@@ -188,28 +183,39 @@ public final class Commands {
             PlanCommand.addOperations(requireNonNull(line.getSubcommands().get("plan")), shell, args);
         }
         if (commands.contains(AdminCommand.class)) {
-            AdminCommand.addFields(
+            AdminParameterOptions.addTo(
                     requireNonNull(line.getSubcommands().get("admin")).getCommandSpec());
         }
+
+        configureExecution(line, shell);
+        addPluginOption(line);
+        configureHelp(line, shell.terminal());
+        return line;
+    }
+
+    private static void configureExecution(CommandLine line, Shell shell) {
         line.setOut(new PrintWriter(shell.out(), true, StandardCharsets.UTF_8));
         line.setErr(new PrintWriter(shell.err(), true, StandardCharsets.UTF_8));
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.setAbbreviatedOptionsAllowed(false);
-        line.setColorScheme(CommandLine.Help.defaultColorScheme(
-                shell.terminal().outIsTerminal() && shell.terminal().color() ? Ansi.ON : Ansi.OFF));
-        line.setParameterExceptionHandler((error, arguments) -> reportInvalidArguments(error, shell));
-        line.setExecutionExceptionHandler((failure, command, parsed) -> handleFailure(failure, command, shell));
+        line.setParameterExceptionHandler((error, arguments) -> CommandFailures.reportInvalidArguments(error, shell));
+        line.setExecutionExceptionHandler(
+                (failure, command, parsed) -> CommandFailures.report(failure, command, shell));
         line.setExecutionStrategy(parsed -> executeWithPlugins(parsed, shell));
-        addPluginOption(line);
+    }
+
+    private static void configureHelp(CommandLine line, Terminal terminal) {
+        line.setColorScheme(
+                CommandLine.Help.defaultColorScheme(terminal.outIsTerminal() && terminal.color() ? Ansi.ON : Ansi.OFF));
         addHelp(line);
+
         var plainList = requireNonNull(line.getHelpSectionMap().get(UsageMessageSpec.SECTION_KEY_COMMAND_LIST));
         line.getHelpSectionMap()
                 .put(
                         UsageMessageSpec.SECTION_KEY_COMMAND_LIST,
                         help -> help.commandSpec().parent() == null ? groupedCommands(help) : plainList.render(help));
         listCommandsBeforeOptions(line);
-        HelpText.wrapAt(Math.min(120, Math.max(60, shell.terminal().columns())), line);
-        return line;
+        HelpText.wrapAt(Math.min(MAX_HELP_WIDTH, Math.max(MIN_HELP_WIDTH, terminal.columns())), line);
     }
 
     private static String groupedCommands(CommandLine.Help help) {
@@ -266,7 +272,7 @@ public final class Commands {
         try {
             return PluginJars.run(jars, () -> new CommandLine.RunLast().execute(parsed));
         } catch (BadInputException bad) {
-            return reportBadInput(bad, parsed.commandSpec().name(), shell);
+            return CommandFailures.reportBadInput(bad, parsed.commandSpec().name(), shell);
         }
     }
 
@@ -278,80 +284,6 @@ public final class Commands {
             line.getCommandSpec().usageMessage().optionListHeading("%nOptions:%n");
         }
         line.getSubcommands().values().forEach(Commands::addHelp);
-    }
-
-    private static int reportInvalidArguments(ParameterException error, Shell shell) {
-        String name = error.getCommandLine().getCommandSpec().qualifiedName();
-        shell.printErr(name + ": " + UsageErrors.describe(error));
-        shell.printErr("Try " + name + " --help.");
-        return ExitCode.BAD_INPUT;
-    }
-
-    private static int handleFailure(Exception failure, CommandLine line, Shell shell) {
-        shell.out().flush();
-        String name = line.getCommandSpec().qualifiedName();
-        if (FatalErrors.reportIfOutOfMemory(failure, shell.err())) {
-            return ExitCode.ENVIRONMENT;
-        }
-        if (failure instanceof BadInputException bad) {
-            return reportBadInput(bad, name, shell);
-        }
-        if (failure instanceof CancellationException) {
-            shell.printErr("Interrupted, without a result.");
-            return ExitCode.INTERRUPTED;
-        }
-        if (failure instanceof InvalidPathException invalid) {
-            return reportBadInput(
-                    BadInputException.in(
-                            invalid.getInput(),
-                            "is not a valid path (" + invalid.getReason() + ")",
-                            invalid.getInput().chars().anyMatch(c -> c > 127)
-                                    ? "use ASCII characters, or a UTF-8 locale"
-                                    : "use another name"),
-                    name,
-                    shell);
-        }
-        var ofPlugin = PluginException.in(failure);
-        if (ofPlugin.isPresent()) {
-            shell.printErr(name + ": " + ofPlugin.get().getMessage());
-            return ExitCode.BAD_INPUT;
-        }
-        if (failure instanceof RunFolderException rejected) {
-            shell.printErr(name + ": " + rejected.getMessage());
-            return rejected.exitCode();
-        }
-        if (failure instanceof ParameterException error) {
-            return reportInvalidArguments(error, shell);
-        }
-        if (failure.getCause() instanceof DataFormat.Unsupported format) {
-            shell.printErr(name + ": " + format.getMessage());
-            return ExitCode.ENVIRONMENT;
-        }
-        if (failure instanceof UncheckedIOException io) {
-            shell.printErr(name + ": " + IoErrors.describe(io));
-            return ExitCode.ENVIRONMENT;
-        }
-        return reportBug(failure, name, shell);
-    }
-
-    private static int reportBadInput(BadInputException bad, String name, Shell shell) {
-        for (Problem problem : bad.problems()) {
-            boolean isArgument = problem.line() == 0
-                    && (problem.file().startsWith("--") || problem.file().startsWith("KEY"));
-            shell.printErr((isArgument ? name + ": " : "") + problem);
-        }
-        int omitted = bad.count() - bad.problems().size();
-        shell.printErr((omitted > 0 ? "... and " + omitted + " more\n" : "") + bad.count() + " error"
-                + (bad.count() == 1 ? "" : "s") + ", nothing was done");
-        return ExitCode.BAD_INPUT;
-    }
-
-    private static int reportBug(Exception failure, String name, Shell shell) {
-        shell.printErr(name + ": internal error. Please report this bug with the lines below, the command line and"
-                + " the input files.");
-        shell.printErr("ringsim " + VersionCommand.version() + ", Java " + System.getProperty("java.version"));
-        failure.printStackTrace(shell.err());
-        return ExitCode.BUG;
     }
 
     /** A picocli factory that passes the {@link Shell} to each command's constructor. */

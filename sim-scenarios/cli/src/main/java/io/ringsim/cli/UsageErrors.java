@@ -2,8 +2,10 @@ package io.ringsim.cli;
 
 import io.ringsim.input.Suggestion;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 
 /** Describes an invalid command line. A typo takes precedence, because it causes picocli's other errors. */
 final class UsageErrors {
@@ -30,30 +32,38 @@ final class UsageErrors {
         // picocli skips an unknown word, so it reports "hlep run" as an error of run.
         return Optional.ofNullable(line.getParent())
                 .flatMap(UsageErrors::typo)
-                .or(() -> parsed.matchedPositionals().stream()
-                        .flatMap(parameter -> parameter.originalStringValues().stream())
-                        .filter(word -> Suggestion.closest(
-                                        word, line.getSubcommands().keySet())
-                                .isPresent())
-                        .findFirst()
-                        .map(word -> unknownCommand(line, word)))
-                .or(() -> parsed.unmatched().stream().findFirst().map(word -> unmatched(line, word)));
+                .or(() -> misspelledCommand(line, parsed))
+                .or(() -> parsed.unmatched().stream().findFirst().map(word -> describeUnmatched(line, word)));
     }
 
-    private static String unmatched(CommandLine line, String word) {
+    /** Describes the first positional argument that resembles the name of a subcommand. */
+    private static Optional<String> misspelledCommand(CommandLine line, ParseResult parsed) {
+        var commandNames = line.getSubcommands().keySet();
+        return parsed.matchedPositionals().stream()
+                .flatMap(parameter -> parameter.originalStringValues().stream())
+                .filter(word -> Suggestion.closest(word, commandNames).isPresent())
+                .findFirst()
+                .map(word -> unknownCommand(line, word));
+    }
+
+    private static String describeUnmatched(CommandLine line, String word) {
         var spec = line.getCommandSpec();
         if (word.startsWith("-")) {
-            var option = word.replaceFirst("=.*", "");
-            return "unknown option " + option
-                    + Suggestion.closest(option, spec.optionsMap().keySet())
-                            .or(() -> spec.optionsMap().keySet().stream()
-                                    .filter(candidate -> candidate.startsWith(option))
-                                    .findFirst())
-                            .map(suggestion -> "; did you mean " + suggestion + "?")
-                            .orElse("");
+            return unknownOption(word.replaceFirst("=.*", ""), spec.optionsMap().keySet());
         }
-        return spec.subcommands().isEmpty() || !spec.positionalParameters().isEmpty()
-                ? "unexpected argument " + word
-                : unknownCommand(line, word);
+        boolean expectsCommand =
+                !spec.subcommands().isEmpty() && spec.positionalParameters().isEmpty();
+        return expectsCommand ? unknownCommand(line, word) : "unexpected argument " + word;
+    }
+
+    private static String unknownOption(String option, Set<String> knownOptions) {
+        Optional<String> suggestion = Suggestion.closest(option, knownOptions);
+        if (suggestion.isEmpty()) {
+            suggestion = knownOptions.stream()
+                    .filter(known -> known.startsWith(option))
+                    .findFirst();
+        }
+        return "unknown option " + option
+                + suggestion.map(name -> "; did you mean " + name + "?").orElse("");
     }
 }

@@ -14,6 +14,7 @@ import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -34,6 +35,16 @@ final class CellText {
             .withZone(ZoneOffset.UTC);
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.SSSSSSSSS", Locale.ROOT);
     private static final Pattern ZERO_GROUPS = Pattern.compile("\\b0(:0)+\\b");
+    private static final List<DataType> NUMERIC_TYPES = List.of(
+            DataTypes.INT,
+            DataTypes.BIGINT,
+            DataTypes.COUNTER,
+            DataTypes.DOUBLE,
+            DataTypes.FLOAT,
+            DataTypes.DECIMAL,
+            DataTypes.VARINT,
+            DataTypes.SMALLINT,
+            DataTypes.TINYINT);
 
     private CellText() {}
 
@@ -42,14 +53,14 @@ final class CellText {
             return "null";
         }
         Object decoded = CodecRegistry.DEFAULT.codecFor(type).decode(value.duplicate(), ProtocolVersion.V4);
-        return decoded == null ? "" : bare(decoded); // the driver decodes an empty value as null
+        return decoded == null ? "" : format(decoded); // the driver decodes an empty value as null
     }
 
-    private static String bare(Object value) {
+    private static String format(Object value) {
         if (value instanceof String text) {
             return escape(text);
         } else if (value instanceof InetAddress address) {
-            return shorten(address.getHostAddress());
+            return compressZeroGroups(address.getHostAddress());
         } else if (value instanceof Instant timestamp) {
             return TIMESTAMP.format(timestamp);
         } else if (value instanceof LocalTime time) {
@@ -58,34 +69,37 @@ final class CellText {
             return flag ? "True" : "False";
         } else if (value instanceof ByteBuffer blob) {
             return "0x" + Bytes.read(blob.duplicate(), blob.remaining()).toHex();
-        } else if (value instanceof Map<?, ?> map) {
-            return join(
-                    "{",
-                    map.entrySet().stream().map(entry -> nested(entry.getKey()) + ": " + nested(entry.getValue())),
-                    "}");
+        }
+        return formatComposite(value);
+    }
+
+    /** Formats a collection, tuple or user-defined type. Any other value is formatted with {@code toString}. */
+    private static String formatComposite(Object value) {
+        if (value instanceof Map<?, ?> map) {
+            var entries = map.entrySet().stream()
+                    .map(entry -> formatElement(entry.getKey()) + ": " + formatElement(entry.getValue()));
+            return join("{", entries, "}");
         } else if (value instanceof UdtValue udt) {
             var names = udt.getType().getFieldNames();
-            return join(
-                    "{",
-                    IntStream.range(0, udt.size())
-                            .mapToObj(i -> escape(names.get(i).asInternal()) + ": " + nested(udt.getObject(i))),
-                    "}");
+            var fields = IntStream.range(0, udt.size())
+                    .mapToObj(i -> escape(names.get(i).asInternal()) + ": " + formatElement(udt.getObject(i)));
+            return join("{", fields, "}");
         } else if (value instanceof TupleValue tuple) {
-            return join("(", IntStream.range(0, tuple.size()).mapToObj(i -> nested(tuple.getObject(i))), ")");
+            return join("(", IntStream.range(0, tuple.size()).mapToObj(i -> formatElement(tuple.getObject(i))), ")");
         } else if (value instanceof Iterable<?> elements) {
-            var texts = StreamSupport.stream(elements.spliterator(), false).map(CellText::nested);
+            var texts = StreamSupport.stream(elements.spliterator(), false).map(CellText::formatElement);
             return value instanceof Set ? join("{", texts, "}") : join("[", texts, "]");
         }
         return value.toString();
     }
 
     /** Formats an element of a collection, tuple or user-defined type. */
-    private static String nested(@Nullable Object value) {
+    private static String formatElement(@Nullable Object value) {
         if (value == null) {
             return "null";
         }
         boolean isQuoted = value instanceof String || value instanceof InetAddress || value instanceof Instant;
-        return isQuoted ? "'" + bare(value).replace("'", "''") + "'" : bare(value);
+        return isQuoted ? "'" + format(value).replace("'", "''") + "'" : format(value);
     }
 
     private static String join(String open, Stream<String> elements, String close) {
@@ -113,7 +127,7 @@ final class CellText {
     }
 
     /** Replaces the longest run of zero groups in an IPv6 address with {@code ::} (RFC 5952). */
-    private static String shorten(String address) {
+    private static String compressZeroGroups(String address) {
         return ZERO_GROUPS
                 .matcher(address)
                 .results()
@@ -124,14 +138,6 @@ final class CellText {
     }
 
     static boolean isNumber(DataType type) {
-        return type.equals(DataTypes.INT)
-                || type.equals(DataTypes.BIGINT)
-                || type.equals(DataTypes.COUNTER)
-                || type.equals(DataTypes.DOUBLE)
-                || type.equals(DataTypes.FLOAT)
-                || type.equals(DataTypes.DECIMAL)
-                || type.equals(DataTypes.VARINT)
-                || type.equals(DataTypes.SMALLINT)
-                || type.equals(DataTypes.TINYINT);
+        return NUMERIC_TYPES.contains(type);
     }
 }

@@ -13,11 +13,11 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -33,7 +33,13 @@ public final class Console {
             "CONSISTENCY", "SERIAL CONSISTENCY", "EXPAND", "TRACING", "SOURCE", "SHOW", "CLEAR", "HELP", "EXIT");
 
     private static final int MAX_SOURCE_DEPTH = 16;
-    private static final Pattern WORDS = Pattern.compile("\\s+");
+    private static final Pattern WHITESPACE = Pattern.compile("\\s+");
+
+    private static final String CONTINUATION_PROMPT = "...> ";
+    private static final String CLEAR_SCREEN = "\033[H\033[2J";
+
+    /** The result column by which the output of DESCRIBE is recognized. */
+    private static final String CREATE_STATEMENT = "create_statement";
 
     private static final String HELP = """
         Statements end with a semicolon. Shell commands end with the line:
@@ -52,7 +58,7 @@ public final class Console {
     private final PrintStream out;
     private final PrintStream err;
     private final RowPrinter printer;
-    private final StringBuilder pending = new StringBuilder();
+    private final StringBuilder pendingInput = new StringBuilder();
     private Settings settings = new Settings("ONE", "SERIAL", false);
     private boolean isExpanded;
     private boolean hasExited;
@@ -79,19 +85,21 @@ public final class Console {
 
     /** Discards a partially entered statement. */
     public void discardPending() {
-        pending.setLength(0);
+        pendingInput.setLength(0);
     }
 
     /** Returns true if the next line of input may contain a password, given the partially entered statement. */
     boolean isSecret(String line) {
-        return CqlSecrets.occurIn(pending + line);
+        return CqlSecrets.occurIn(pendingInput + line);
     }
 
     /** Returns the prompt for the next line. */
     public String prompt() {
-        var place = target.promptContext();
-        var name = "cql" + (place.isEmpty() ? "" : ":" + place) + "> ";
-        return pending.isEmpty() ? name : " ".repeat(name.length() - 5) + "...> ";
+        var context = target.promptContext();
+        var name = "cql" + (context.isEmpty() ? "" : ":" + context) + "> ";
+        return pendingInput.isEmpty()
+                ? name
+                : " ".repeat(name.length() - CONTINUATION_PROMPT.length()) + CONTINUATION_PROMPT;
     }
 
     /** Processes all lines of a script. The last statement needs no semicolon. */
@@ -101,7 +109,7 @@ public final class Console {
                 processLine(line);
             }
         }
-        if (!hasExited && !pending.isEmpty()) {
+        if (!hasExited && !pendingInput.isEmpty()) {
             processLine(";");
         }
         discardPending();
@@ -109,67 +117,92 @@ public final class Console {
 
     /** Processes one line of input. */
     public void processLine(String line) {
-        var script = CqlScript.of(pending + line + "\n");
-        pending.setLength(0);
+        var script = CqlScript.of(pendingInput + line + "\n");
+        pendingInput.setLength(0);
         for (var statement : script.statements()) {
-            if (!hasExited && !isCommand(statement)) {
+            if (hasExited) {
+                return;
+            }
+            boolean wasCommand = tryCommand(statement);
+            if (!wasCommand) {
                 execute(statement);
             }
         }
-        boolean isOneLine = script.rest().strip().lines().count() == 1;
-        if (!hasExited && !script.rest().isEmpty() && !(isOneLine && isCommand(script.rest()))) {
-            pending.append(script.rest()).append('\n');
+
+        // The text after the last semicolon is either a shell command or the start of a statement.
+        var rest = script.rest();
+        if (hasExited || rest.isEmpty()) {
+            return;
+        }
+        boolean isOneLine = rest.strip().lines().count() == 1;
+        boolean wasCommand = isOneLine && tryCommand(rest);
+        if (!wasCommand) {
+            pendingInput.append(rest).append('\n');
         }
     }
 
-    private boolean isCommand(String line) {
-        var text = line.strip().replaceFirst(";$", "").strip();
-        var words = List.of(WORDS.split(text));
+    /** Runs a shell command, and prints its output or error. Returns false if the line is not a shell command. */
+    private boolean tryCommand(String line) {
         try {
-            var output = switch (words.get(0).toUpperCase(Locale.ROOT)) {
-                case "CONSISTENCY" -> Optional.of(consistency(words.subList(1, words.size())));
-                case "SERIAL" -> Optional.of(serial(words));
-                case "EXPAND" -> {
-                    isExpanded = isOn(words, isExpanded);
-                    yield Optional.of("Expanded output is " + (isExpanded ? "on" : "off"));
-                }
-                case "TRACING" -> {
-                    boolean isTraced = isOn(words, settings.isTraced());
-                    settings = new Settings(settings.level(), settings.serial(), isTraced);
-                    yield Optional.of("Tracing is " + (isTraced ? "on" : "off"));
-                }
-                case "SOURCE" -> source(text.substring("SOURCE".length()).strip());
-                case "DESC", "DESCRIBE" -> {
-                    execute(text);
-                    yield Optional.of("");
-                }
-                case "SHOW" -> Optional.of(show(words));
-                case "CLEAR", "CLS" -> {
-                    out.writeBytes("\033[H\033[2J".getBytes(StandardCharsets.UTF_8));
-                    out.flush();
-                    yield Optional.of("");
-                }
-                case "COPY", "CAPTURE", "LOGIN", "PAGING", "HISTORY", "ELAPSED", "DEBUG" ->
-                    throw new CommandException(
-                            words.get(0).toUpperCase(Locale.ROOT)
-                                    + " is not supported by this shell; use cqlsh, which can connect to ringsim up or to a host");
-                case "HELP", "?" ->
-                    Optional.of(HELP
-                            + target.commands().stream()
-                                    .map(usage -> "\n  " + usage)
-                                    .reduce("", String::concat));
-                case "EXIT", "QUIT" -> {
-                    hasExited = true;
-                    yield Optional.of("");
-                }
-                default -> target.command(text);
-            };
+            var output = runCommand(line.strip().replaceFirst(";$", "").strip());
             output.filter(message -> !message.isEmpty()).ifPresent(out::println);
             return output.isPresent();
         } catch (CommandException failure) {
-            fail(failure);
+            reportFailure(failure);
             return true;
         }
+    }
+
+    /** Returns the command's message, which may be an empty string, or empty if the text is not a shell command. */
+    private Optional<String> runCommand(String text) throws CommandException {
+        var words = List.of(WHITESPACE.split(text));
+        var keyword = words.get(0).toUpperCase(Locale.ROOT);
+        switch (keyword) {
+            case "SOURCE" -> runScriptFile(text.substring("SOURCE".length()).strip());
+            case "DESC", "DESCRIBE" -> execute(text);
+            case "CLEAR", "CLS" -> clearScreen();
+            case "EXIT", "QUIT" -> hasExited = true;
+            case "COPY", "CAPTURE", "LOGIN", "PAGING", "HISTORY", "ELAPSED", "DEBUG" ->
+                throw new CommandException(keyword
+                        + " is not supported by this shell; use cqlsh, which can connect to ringsim up or to a host");
+            default -> {
+                return runCommandWithMessage(keyword, words, text);
+            }
+        }
+        return Optional.of("");
+    }
+
+    private Optional<String> runCommandWithMessage(String keyword, List<String> words, String text)
+            throws CommandException {
+        return switch (keyword) {
+            case "CONSISTENCY" -> Optional.of(setConsistency(words.subList(1, words.size())));
+            case "SERIAL" -> Optional.of(setSerialConsistency(words));
+            case "EXPAND" -> Optional.of(setExpanded(words));
+            case "TRACING" -> Optional.of(setTracing(words));
+            case "SHOW" -> Optional.of(show(words));
+            case "HELP", "?" -> Optional.of(help());
+            default -> target.command(text);
+        };
+    }
+
+    private void clearScreen() {
+        out.writeBytes(CLEAR_SCREEN.getBytes(StandardCharsets.UTF_8));
+        out.flush();
+    }
+
+    private String help() {
+        return HELP + target.commands().stream().map(usage -> "\n  " + usage).collect(Collectors.joining());
+    }
+
+    private String setExpanded(List<String> words) throws CommandException {
+        isExpanded = parseSwitch(words, isExpanded);
+        return "Expanded output is " + (isExpanded ? "on" : "off");
+    }
+
+    private String setTracing(List<String> words) throws CommandException {
+        boolean isTraced = parseSwitch(words, settings.isTraced());
+        settings = new Settings(settings.level(), settings.serial(), isTraced);
+        return "Tracing is " + (isTraced ? "on" : "off");
     }
 
     private String show(List<String> words) throws CommandException {
@@ -185,30 +218,30 @@ public final class Console {
         };
     }
 
-    private void fail(CommandException failure) {
+    private void reportFailure(CommandException failure) {
         failures++;
         out.flush();
         err.println(failure.getMessage());
     }
 
-    private String consistency(List<String> words) throws CommandException {
+    private String setConsistency(List<String> words) throws CommandException {
         if (!words.isEmpty()) {
-            settings = new Settings(oneOf(LEVELS, words), settings.serial(), settings.isTraced());
+            settings = new Settings(parseLevel(LEVELS, words), settings.serial(), settings.isTraced());
         }
         return "Consistency level is " + settings.level();
     }
 
-    private String serial(List<String> words) throws CommandException {
+    private String setSerialConsistency(List<String> words) throws CommandException {
         if (words.size() < 2 || !words.get(1).equalsIgnoreCase("CONSISTENCY")) {
             throw new CommandException("usage: SERIAL CONSISTENCY [SERIAL|LOCAL_SERIAL]");
         } else if (words.size() > 2) {
-            var level = oneOf(List.of("SERIAL", "LOCAL_SERIAL"), words.subList(2, words.size()));
+            var level = parseLevel(List.of("SERIAL", "LOCAL_SERIAL"), words.subList(2, words.size()));
             settings = new Settings(settings.level(), level, settings.isTraced());
         }
         return "Serial consistency level is " + settings.serial();
     }
 
-    private static String oneOf(List<String> levels, List<String> words) throws CommandException {
+    private static String parseLevel(List<String> levels, List<String> words) throws CommandException {
         var word = String.join(" ", words).toUpperCase(Locale.ROOT);
         if (!levels.contains(word)) {
             throw new CommandException("unknown consistency level " + word + "; " + Suggestion.remedy(word, levels));
@@ -216,16 +249,19 @@ public final class Console {
         return word;
     }
 
-    private static boolean isOn(List<String> words, boolean now) throws CommandException {
-        var word = words.size() == 2 ? words.get(1).toUpperCase(Locale.ROOT) : "";
-        if (words.size() > 1 && !word.equals("ON") && !word.equals("OFF")) {
-            throw new CommandException("usage: " + words.get(0).toUpperCase(Locale.ROOT) + " ON|OFF");
+    private static boolean parseSwitch(List<String> words, boolean currentValue) throws CommandException {
+        if (words.size() == 1) {
+            return currentValue;
         }
-        return words.size() == 1 ? now : word.equals("ON");
+        return switch (words.size() == 2 ? words.get(1).toUpperCase(Locale.ROOT) : "") {
+            case "ON" -> true;
+            case "OFF" -> false;
+            default -> throw new CommandException("usage: " + words.get(0).toUpperCase(Locale.ROOT) + " ON|OFF");
+        };
     }
 
-    private Optional<String> source(String quoted) throws CommandException {
-        var name = quoted.replaceAll("^'|'$", "");
+    private void runScriptFile(String quotedName) throws CommandException {
+        var name = quotedName.replaceAll("^'|'$", "");
         if (name.isEmpty()) {
             throw new CommandException("usage: SOURCE 'FILE'");
         } else if (sourceDepth >= MAX_SOURCE_DEPTH) {
@@ -236,7 +272,6 @@ public final class Console {
             sourceDepth++;
             processScript(text);
             sourceDepth--;
-            return Optional.of("");
         } catch (IOException unreadable) {
             throw new CommandException("SOURCE: cannot read " + name + "; check the path and permissions", unreadable);
         }
@@ -247,13 +282,13 @@ public final class Console {
             var reply = target.execute(statement, settings);
             print(reply);
         } catch (CommandException failure) {
-            fail(failure);
+            reportFailure(failure);
         }
     }
 
     private void print(Reply reply) {
         if (!reply.columns().isEmpty()) {
-            if (reply.columns().stream().anyMatch(column -> column.name().equals("create_statement"))) {
+            if (reply.columns().stream().anyMatch(column -> column.name().equals(CREATE_STATEMENT))) {
                 printStatements(reply);
             } else {
                 printer.print(reply, isExpanded);
@@ -274,22 +309,22 @@ public final class Console {
     private void print(Trace trace) {
         out.println();
         out.println("Tracing session: " + trace.session());
-        printer.table(TraceRows.COLUMNS, TraceRows.of(trace));
+        printer.printTable(TraceRows.COLUMNS, TraceRows.of(trace));
         out.println();
     }
 
     /** Prints the result of DESCRIBE as plain statements rather than a table, so that they can be copied. */
     private void printStatements(Reply reply) {
-        var names = new ArrayList<String>();
-        reply.columns().forEach(column -> names.add(column.name()));
-        int statement = names.indexOf("create_statement");
-        reply.rows().forEachRemaining(row -> {
+        int column = reply.columns().stream().map(Target.Column::name).toList().indexOf(CREATE_STATEMENT);
+        while (reply.rows().hasNext()) {
+            var statement = reply.rows().next().get(column);
             out.println();
-            var value = row.get(statement);
             out.println(
-                    value == null
+                    statement == null
                             ? ""
-                            : StandardCharsets.UTF_8.decode(value.duplicate()).toString());
-        });
+                            : StandardCharsets.UTF_8
+                                    .decode(statement.duplicate())
+                                    .toString());
+        }
     }
 }

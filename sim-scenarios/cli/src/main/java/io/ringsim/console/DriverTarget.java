@@ -61,21 +61,22 @@ public final class DriverTarget implements Target {
         try {
             var session = builder.build();
             return new DriverTarget(session, banner(session));
-        } catch (DriverException failed) {
-            throw new CommandException(connectFailureReason(failed, address));
+        } catch (DriverException failure) {
+            throw new CommandException(connectFailureReason(failure, address));
         }
     }
 
-    private static String connectFailureReason(DriverException failed, InetSocketAddress address) {
-        return failed instanceof AllNodesFailedException allFailed
-                ? allFailed.getAllErrors().values().stream()
-                        .flatMap(List::stream)
-                        .flatMap(error -> Stream.iterate(error, Objects::nonNull, Throwable::getCause))
-                        .filter(error -> error instanceof AuthenticationException || error instanceof SSLException)
-                        .findFirst()
-                        .map(error -> String.valueOf(error.getMessage()))
-                        .orElse("cannot connect to " + address.getHostString() + ":" + address.getPort())
-                : String.valueOf(failed.getMessage());
+    private static String connectFailureReason(DriverException failure, InetSocketAddress address) {
+        if (!(failure instanceof AllNodesFailedException allFailed)) {
+            return String.valueOf(failure.getMessage());
+        }
+        return allFailed.getAllErrors().values().stream()
+                .flatMap(List::stream)
+                .flatMap(error -> Stream.iterate(error, Objects::nonNull, Throwable::getCause))
+                .filter(error -> error instanceof AuthenticationException || error instanceof SSLException)
+                .findFirst()
+                .map(error -> String.valueOf(error.getMessage()))
+                .orElse("cannot connect to " + address.getHostString() + ":" + address.getPort());
     }
 
     /** The credentials for password authentication. */
@@ -90,23 +91,22 @@ public final class DriverTarget implements Target {
     private static String banner(CqlSession session) {
         var local = session.execute("SELECT cluster_name, release_version FROM system.local")
                 .one();
-        var nodes = session.getMetadata().getNodes().size();
-        return (local == null
-                        ? "Connected"
-                        : "Connected to " + local.getString("cluster_name") + ", Cassandra "
-                                + local.getString("release_version"))
-                + ", " + nodes + (nodes == 1 ? " node" : " nodes");
+        int nodeCount = session.getMetadata().getNodes().size();
+        String cluster = local == null
+                ? ""
+                : " to " + local.getString("cluster_name") + ", Cassandra " + local.getString("release_version");
+        return "Connected" + cluster + ", " + nodeCount + (nodeCount == 1 ? " node" : " nodes");
     }
 
-    private static String reason(DriverException failed) {
-        if (failed instanceof AllNodesFailedException allFailed) {
+    private static String requestFailureReason(DriverException failure) {
+        if (failure instanceof AllNodesFailedException allFailed) {
             return allFailed.getAllErrors().values().stream()
                     .flatMap(List::stream)
                     .findFirst()
                     .map(error -> String.valueOf(error.getMessage()))
-                    .orElse(String.valueOf(failed.getMessage()));
+                    .orElse(String.valueOf(failure.getMessage()));
         }
-        return String.valueOf(failed.getMessage());
+        return String.valueOf(failure.getMessage());
     }
 
     @Override
@@ -127,8 +127,8 @@ public final class DriverTarget implements Target {
                     .toList();
             var info = result.getExecutionInfo();
             return new Reply(columns, cells(result.iterator()), info.getWarnings(), StoredTraces.read(session, info));
-        } catch (DriverException failed) {
-            throw new CommandException(reason(failed));
+        } catch (DriverException failure) {
+            throw new CommandException(requestFailureReason(failure));
         }
     }
 
@@ -169,15 +169,16 @@ public final class DriverTarget implements Target {
     @Override
     public NavigableSet<String> names() {
         var names = new TreeSet<String>();
-        session.getMetadata().getKeyspaces().values().forEach(keyspace -> {
+        for (var keyspace : session.getMetadata().getKeyspaces().values()) {
             names.add(keyspace.getName().asCql(true));
-            if (!keyspace.getName().asInternal().startsWith("system")) {
-                keyspace.getTables().values().forEach(table -> {
-                    names.add(table.getName().asCql(true));
-                    table.getColumns().keySet().forEach(column -> names.add(column.asCql(true)));
-                });
+            if (keyspace.getName().asInternal().startsWith("system")) {
+                continue;
             }
-        });
+            for (var table : keyspace.getTables().values()) {
+                names.add(table.getName().asCql(true));
+                table.getColumns().keySet().forEach(column -> names.add(column.asCql(true)));
+            }
+        }
         return names;
     }
 

@@ -13,11 +13,12 @@ import org.jline.reader.LineReader;
 import org.jline.reader.LineReaderBuilder;
 import org.jline.reader.UserInterruptException;
 import org.jline.reader.impl.DefaultParser;
+import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 
 /** The interactive front end of the CQL shell, with line editing, history and tab completion. */
 public final class InteractivePrompt {
-    private static final String[] WORDS = {
+    private static final String[] CQL_KEYWORDS = {
         "SELECT",
         "FROM",
         "WHERE",
@@ -60,19 +61,7 @@ public final class InteractivePrompt {
     public void run(Console console, Target target) {
         try (var terminal = TerminalBuilder.builder().system(true).dumb(true).build()) {
             PrivateHistory.restrict(history);
-            var parser = new DefaultParser();
-            parser.setEscapeChars(new char[0]);
-            parser.setQuoteChars(new char[0]);
-            var reader = LineReaderBuilder.builder()
-                    .terminal(terminal)
-                    .parser(parser)
-                    .variable(LineReader.HISTORY_FILE, history)
-                    .history(new PrivateHistory(console))
-                    .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
-                    .option(LineReader.Option.CASE_INSENSITIVE, true)
-                    .completer((line, word, candidates) ->
-                            completions(target, word.word()).forEach(text -> candidates.add(new Candidate(text))))
-                    .build();
+            var reader = newLineReader(terminal, console, target);
             while (!console.hasExited()) {
                 try {
                     console.processLine(reader.readLine(console.prompt()));
@@ -87,9 +76,26 @@ public final class InteractivePrompt {
         }
     }
 
+    private LineReader newLineReader(Terminal terminal, Console console, Target target) {
+        // CQL has its own quoting rules, so JLine must pass quotes and backslashes through.
+        var parser = new DefaultParser();
+        parser.setEscapeChars(new char[0]);
+        parser.setQuoteChars(new char[0]);
+        return LineReaderBuilder.builder()
+                .terminal(terminal)
+                .parser(parser)
+                .variable(LineReader.HISTORY_FILE, history)
+                .history(new PrivateHistory(console))
+                .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
+                .option(LineReader.Option.CASE_INSENSITIVE, true)
+                .completer((line, word, candidates) ->
+                        completions(target, word.word()).forEach(text -> candidates.add(new Candidate(text))))
+                .build();
+    }
+
     private static Set<String> completions(Target target, String prefix) {
         var words = new TreeSet<>(target.names());
-        words.addAll(List.of(WORDS));
+        words.addAll(List.of(CQL_KEYWORDS));
         words.addAll(Console.COMMANDS);
         words.addAll(Console.LEVELS);
         target.commands().forEach(command -> words.add(command.split(" ", 2)[0]));

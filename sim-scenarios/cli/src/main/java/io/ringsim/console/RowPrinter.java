@@ -4,15 +4,15 @@ import io.ringsim.console.Target.Column;
 import io.ringsim.console.Target.Reply;
 import java.io.PrintStream;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Prints query results as a table, or in expanded form with one line per column. */
 final class RowPrinter {
     /** The number of rows that are read before the column widths are computed. */
-    private static final int PAGE = 100;
+    private static final int PAGE_SIZE = 100;
 
     private final PrintStream out;
 
@@ -23,29 +23,31 @@ final class RowPrinter {
     void print(Reply reply, boolean isExpanded) {
         var columns = reply.columns();
         var names = columns.stream().map(Column::name).toList();
-        var isNumber =
-                columns.stream().map(column -> CellText.isNumber(column.type())).toList();
-        var widths = names.stream().map(String::length).collect(Collectors.toCollection(ArrayList::new));
-        int count = 0;
-        while (count == 0 || reply.rows().hasNext()) {
-            var page = page(reply);
+        IntPredicate isNumeric = column -> CellText.isNumber(columns.get(column).type());
+        int[] widths = widthsOf(names);
+
+        int rowCount = 0;
+        do {
+            var page = readPage(reply);
             if (isExpanded) {
-                expanded(names, page, count);
+                printExpanded(names, page, rowCount);
             } else {
-                table(names, isNumber, widths, page, count == 0);
+                widen(widths, page);
+                if (rowCount == 0) {
+                    printHeader(names, isNumeric, widths);
+                }
+                page.forEach(row -> printLine(row, isNumeric, widths));
             }
-            count += page.size();
-            if (page.isEmpty()) {
-                break;
-            }
-        }
+            rowCount += page.size();
+        } while (rowCount > 0 && reply.rows().hasNext());
+
         out.println();
-        out.println("(" + count + (count == 1 ? " row)" : " rows)"));
+        out.println("(" + rowCount + (rowCount == 1 ? " row)" : " rows)"));
     }
 
-    private static List<List<String>> page(Reply reply) {
+    private static List<List<String>> readPage(Reply reply) {
         var page = new ArrayList<List<String>>();
-        while (page.size() < PAGE && reply.rows().hasNext()) {
+        while (page.size() < PAGE_SIZE && reply.rows().hasNext()) {
             var row = reply.rows().next();
             page.add(IntStream.range(0, row.size())
                     .mapToObj(i -> CellText.of(reply.columns().get(i).type(), row.get(i)))
@@ -55,49 +57,49 @@ final class RowPrinter {
     }
 
     /** Prints a table as cqlsh prints a trace: the names are left-aligned, and the cells right-aligned. */
-    void table(List<String> names, List<List<String>> rows) {
-        var widths = IntStream.range(0, names.size())
-                .mapToObj(i -> rows.stream()
-                        .mapToInt(row -> row.get(i).length())
-                        .reduce(names.get(i).length(), Math::max))
-                .collect(Collectors.toCollection(ArrayList::new));
-        table(names, Collections.nCopies(names.size(), false), widths, List.of(), true);
-        rows.forEach(row -> line(row, Collections.nCopies(names.size(), true), widths));
+    void printTable(List<String> names, List<List<String>> rows) {
+        int[] widths = widthsOf(names);
+        widen(widths, rows);
+        printHeader(names, column -> false, widths);
+        rows.forEach(row -> printLine(row, column -> true, widths));
     }
 
-    private void table(
-            List<String> names,
-            List<Boolean> isNumber,
-            List<Integer> widths,
-            List<List<String>> rows,
-            boolean isFirst) {
+    private static int[] widthsOf(List<String> names) {
+        return names.stream().mapToInt(String::length).toArray();
+    }
+
+    /** Increases the width of each column to that of its longest cell. */
+    private static void widen(int[] widths, List<List<String>> rows) {
         for (var row : rows) {
             for (int i = 0; i < row.size(); i++) {
-                widths.set(i, Math.max(widths.get(i), row.get(i).length()));
+                widths[i] = Math.max(widths[i], row.get(i).length());
             }
         }
-        if (isFirst) {
-            out.println();
-            line(names, isNumber, widths);
-            out.println(widths.stream().map(width -> "-".repeat(width + 2)).collect(Collectors.joining("+")));
-        }
-        rows.forEach(row -> line(row, isNumber, widths));
     }
 
-    private void line(List<String> cells, List<Boolean> isNumber, List<Integer> widths) {
+    private void printHeader(List<String> names, IntPredicate isRightAligned, int[] widths) {
+        out.println();
+        printLine(names, isRightAligned, widths);
+        // Each cell has a space on both sides.
+        out.println(
+                IntStream.of(widths).mapToObj(width -> "-".repeat(width + 2)).collect(Collectors.joining("+")));
+    }
+
+    private void printLine(List<String> cells, IntPredicate isRightAligned, int[] widths) {
         var line = new StringBuilder();
         for (int i = 0; i < cells.size(); i++) {
-            var padding = " ".repeat(widths.get(i) - cells.get(i).length());
-            line.append(i == 0 ? " " : " | ").append(isNumber.get(i) ? padding + cells.get(i) : cells.get(i) + padding);
+            var cell = cells.get(i);
+            var padding = " ".repeat(widths[i] - cell.length());
+            line.append(i == 0 ? " " : " | ").append(isRightAligned.test(i) ? padding + cell : cell + padding);
         }
         out.println(line.toString().stripTrailing());
     }
 
-    private void expanded(List<String> names, List<List<String>> rows, int before) {
+    private void printExpanded(List<String> names, List<List<String>> rows, int precedingRows) {
         int width = names.stream().mapToInt(String::length).max().orElse(0);
         for (int i = 0; i < rows.size(); i++) {
             out.println();
-            out.println("@ Row " + (before + i + 1));
+            out.println("@ Row " + (precedingRows + i + 1));
             for (int j = 0; j < names.size(); j++) {
                 var name = names.get(j);
                 out.println(" " + name + " ".repeat(width - name.length()) + " | "

@@ -50,6 +50,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -73,7 +74,7 @@ public final class SimulatedTarget implements Target {
     /** The client of a trace. A simulated ring has no IP addresses. */
     private static final String CLIENT = "shell";
 
-    private static final CqlClusterInfo FACTS = new CqlClusterInfo("RingSim", node -> Optional.empty());
+    private static final CqlClusterInfo CLUSTER_INFO = new CqlClusterInfo("RingSim", node -> Optional.empty());
 
     /** A placeholder table, because a ring that stores rows needs at least one table. */
     private static final TableId PLACEHOLDER_TABLE = new TableId("ringsim", "nothing");
@@ -97,10 +98,10 @@ public final class SimulatedTarget implements Target {
     private String currentKeyspace = "";
 
     /** Empty, or a clause that says that the scenario's size-only tables are left out. */
-    private final String omission;
+    private final String omittedTablesNote;
 
-    private SimulatedTarget(RunningRing ring, String omission) {
-        this.omission = omission;
+    private SimulatedTarget(RunningRing ring, String omittedTablesNote) {
+        this.omittedTablesNote = omittedTablesNote;
         this.ring = ring;
         var simulation = ring.simulation();
         this.timestamps = new TimestampGenerator(
@@ -146,7 +147,7 @@ public final class SimulatedTarget implements Target {
 
     @Override
     public String banner() {
-        return "A simulated ring of " + ring.nodes().size() + " nodes, seed " + ring.seed() + omission;
+        return "A simulated ring of " + ring.nodes().size() + " nodes, seed " + ring.seed() + omittedTablesNote;
     }
 
     @Override
@@ -173,24 +174,15 @@ public final class SimulatedTarget implements Target {
     @Override
     public Reply execute(String text, Settings settings) throws CommandException {
         try {
-            var statements = new StatementPreparer(FACTS, state());
-            var statement =
-                    statements.prepare(text, Optional.of(currentKeyspace).filter(name -> !name.isEmpty()));
-            var trace = settings.isTraced() ? Optional.of(traceOf(text)) : Optional.<RequestTrace>empty();
-            var first = statement.execute(new ExecutionOptions(
-                    List.of(),
-                    ConsistencyCodes.codeOf(ConsistencyLevel.valueOf(settings.level())),
-                    ConsistencyCodes.codeOf(ConsistencyLevel.valueOf(settings.serial())),
-                    Integer.MAX_VALUE,
-                    Optional.empty(),
-                    Optional.empty(),
-                    timestamps,
-                    Optional.empty()));
-            var answer = run(trace.isPresent() ? first.traced(trace.get()) : first);
-            if (answer.message() instanceof SetKeyspace use) {
+            var preparer = new StatementPreparer(CLUSTER_INFO, coordinatorState());
+            var statement = preparer.prepare(text, Optional.of(currentKeyspace).filter(name -> !name.isEmpty()));
+            var trace = settings.isTraced() ? Optional.of(startTrace(text)) : Optional.<RequestTrace>empty();
+            var firstStep = statement.execute(executionOptions(settings));
+            var response = run(trace.isPresent() ? firstStep.traced(trace.get()) : firstStep);
+            if (response.message() instanceof SetKeyspace use) {
                 currentKeyspace = use.keyspace;
             }
-            return reply(answer, trace.map(this::finishTrace));
+            return reply(response, trace.map(this::finishTrace));
         } catch (CqlError refused) {
             throw new CommandException(refused.response().message, refused);
         } catch (SyntaxError invalid) {
@@ -198,7 +190,20 @@ public final class SimulatedTarget implements Target {
         }
     }
 
-    private RequestTrace traceOf(String text) {
+    /** Returns the options of a statement that has no bound values and is not paged. */
+    private ExecutionOptions executionOptions(Settings settings) {
+        return new ExecutionOptions(
+                List.of(),
+                ConsistencyCodes.codeOf(ConsistencyLevel.valueOf(settings.level())),
+                ConsistencyCodes.codeOf(ConsistencyLevel.valueOf(settings.serial())),
+                Integer.MAX_VALUE,
+                Optional.empty(),
+                Optional.empty(),
+                timestamps,
+                Optional.empty());
+    }
+
+    private RequestTrace startTrace(String text) {
         var trace = new RequestTrace(
                 timestamps.timeUuid().toString(), coordinator, ring.simulation().clock());
         trace.step("Parsing " + CqlSecrets.masked(text));
@@ -232,20 +237,20 @@ public final class SimulatedTarget implements Target {
         return Instant.EPOCH.plus(micros, ChronoUnit.MICROS);
     }
 
-    private static Reply reply(CqlResponse answer, Optional<Trace> trace) {
-        if (!(answer.message() instanceof Rows rows)) {
-            return new Reply(List.of(), Collections.emptyIterator(), answer.warnings(), trace);
+    private static Reply reply(CqlResponse response, Optional<Trace> trace) {
+        if (!(response.message() instanceof Rows rows)) {
+            return new Reply(List.of(), Collections.emptyIterator(), response.warnings(), trace);
         }
         var columns = rows.getMetadata().columnSpecs.stream()
                 .map(spec -> new Column(spec.name, DataTypeHelper.fromProtocolSpec(spec.type, AttachmentPoint.NONE)))
                 .toList();
         Iterator<List<@Nullable ByteBuffer>> cells =
                 new ArrayList<List<@Nullable ByteBuffer>>(rows.getData()).iterator();
-        return new Reply(columns, cells, answer.warnings(), trace);
+        return new Reply(columns, cells, response.warnings(), trace);
     }
 
-    private CqlResponse run(StatementStep first) throws CommandException {
-        var step = first;
+    private CqlResponse run(StatementStep firstStep) throws CommandException {
+        var step = firstStep;
         while (step instanceof StatementStep.Ask<?> ask) {
             step = next(ask);
         }
@@ -253,11 +258,12 @@ public final class SimulatedTarget implements Target {
     }
 
     private <O> StatementStep next(StatementStep.Ask<O> ask) throws CommandException {
-        return ask.resume(outcome(
-                coordinatorNode().ask(ask.replyType(), replyTo -> ask.request().apply(replyTo.narrow()))));
+        var request =
+                coordinatorNode().ask(ask.replyType(), replyTo -> ask.request().apply(replyTo.narrow()));
+        return ask.resume(awaitReply(request));
     }
 
-    private <T> T outcome(PendingRequest<T> request) throws CommandException {
+    private <T> T awaitReply(PendingRequest<T> request) throws CommandException {
         ring.runUntil(request::isDone, TIMEOUT);
         return request.outcome().orElseThrow(() -> new CommandException(coordinator + " did not respond"));
     }
@@ -270,41 +276,36 @@ public final class SimulatedTarget implements Target {
         return node;
     }
 
-    private Node.State state() throws CommandException {
-        return outcome(coordinatorNode().ask(Node.State.class, replyTo -> new Node.GetState(replyTo.narrow())));
+    private Node.State coordinatorState() throws CommandException {
+        return awaitReply(coordinatorNode().ask(Node.State.class, replyTo -> new Node.GetState(replyTo.narrow())));
     }
 
     @Override
     public Optional<String> command(String line) throws CommandException {
         var words = List.of(line.split("\\s+"));
-        var rest = words.subList(1, words.size());
+        var arguments = words.subList(1, words.size());
         try {
             return switch (words.get(0).toUpperCase(Locale.ROOT)) {
                 case "ADVANCE" -> {
-                    ring.runFor(Units.time(String.join(" ", rest)));
+                    ring.runFor(Units.time(String.join(" ", arguments)));
                     yield Optional.of("Virtual time is " + now());
                 }
-                case "CRASH" -> each(rest, "is down", RunningNode::isRunning, RunningNode::crash);
-                case "RESTART" -> each(rest, "is running", node -> !node.isRunning(), RunningNode::restart);
-                case "PARTITION" -> {
-                    ring.network()
-                            .partition(LinkSet.around(
-                                    nodes(rest).stream().map(RunningNode::id).toList()));
-                    yield Optional.of(
-                            String.join(" ", rest) + " | all other nodes; failure detection takes a few seconds");
-                }
+                case "CRASH" -> applyToNodes(arguments, "is down", RunningNode::isRunning, RunningNode::crash);
+                case "RESTART" ->
+                    applyToNodes(arguments, "is running", node -> !node.isRunning(), RunningNode::restart);
+                case "PARTITION" -> Optional.of(partition(arguments));
                 case "HEAL" -> {
                     ring.network().heal();
                     yield Optional.of("All partitions are healed");
                 }
-                case "FLUSH" -> Optional.of(flush(rest));
-                case "BOOTSTRAP" -> Optional.of(bootstrap(rest));
+                case "FLUSH" -> Optional.of(flush(arguments));
+                case "BOOTSTRAP" -> Optional.of(bootstrap(arguments));
                 case "ASK" -> {
-                    coordinator = nodes(rest).get(0).id();
+                    coordinator = nodes(arguments).get(0).id();
                     yield Optional.of(coordinator + " is now the coordinator");
                 }
-                case "NODES" -> Optional.of(nodes());
-                case "REPLICAS" -> Optional.of(replicas(String.join(" ", rest)));
+                case "NODES" -> Optional.of(describeLiveness());
+                case "REPLICAS" -> Optional.of(replicas(String.join(" ", arguments)));
                 default -> Optional.empty();
             };
         } catch (MalformedTextException invalid) {
@@ -313,14 +314,20 @@ public final class SimulatedTarget implements Target {
     }
 
     private List<RunningNode> nodes(List<String> names) throws CommandException {
+        if (names.isEmpty()) {
+            throw new CommandException("specify a node, such as " + coordinator);
+        }
         try {
-            if (!names.isEmpty()) {
-                return names.stream().map(ring::node).toList();
-            }
+            return names.stream().map(ring::node).toList();
         } catch (IllegalArgumentException unknown) {
             throw new CommandException(String.valueOf(unknown.getMessage()), unknown);
         }
-        throw new CommandException("specify a node, such as " + coordinator);
+    }
+
+    private String partition(List<String> names) throws CommandException {
+        var ids = nodes(names).stream().map(RunningNode::id).toList();
+        ring.network().partition(LinkSet.around(ids));
+        return String.join(" ", names) + " | all other nodes; failure detection takes a few seconds";
     }
 
     private String flush(List<String> names) throws CommandException {
@@ -343,19 +350,26 @@ public final class SimulatedTarget implements Target {
         if (arguments.size() != 1 && arguments.size() != 3) {
             throw new CommandException("use BOOTSTRAP NAME, or BOOTSTRAP NAME DATACENTER RACK");
         }
-        var node = newNode(arguments);
+        var node = findOrAddNode(arguments);
         await(node.bootstrap(), node.id() + " did not join");
-        boolean isKnown = ring.runUntil(node::isUp, TIMEOUT);
-        for (var waited = Duration.ZERO; isKnown && !isNormalEverywhere(node); waited = waited.plus(POLL_INTERVAL)) {
-            isKnown = waited.compareTo(TIMEOUT) < 0;
-            ring.runFor(POLL_INTERVAL);
-        }
-        return node.id() + " has joined" + (isKnown ? "" : ", but some running nodes cannot see it")
+        boolean isVisible = ring.runUntil(node::isUp, TIMEOUT) && awaitNormalEverywhere(node);
+        return node.id() + " has joined" + (isVisible ? "" : ", but some running nodes cannot see it")
                 + "; virtual time is " + now();
     }
 
+    /** Runs the ring until all running members have the node in their ring. Returns false on a timeout. */
+    private boolean awaitNormalEverywhere(RunningNode node) {
+        for (var elapsed = Duration.ZERO; !isNormalEverywhere(node); elapsed = elapsed.plus(POLL_INTERVAL)) {
+            ring.runFor(POLL_INTERVAL);
+            if (elapsed.compareTo(TIMEOUT) >= 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Adds a node, or returns the one whose earlier bootstrap did not complete. */
-    private RunningNode newNode(List<String> arguments) throws CommandException {
+    private RunningNode findOrAddNode(List<String> arguments) throws CommandException {
         var name = arguments.get(0);
         if (names().contains(name) && !ring.members().contains(name)) {
             var node = ring.node(name);
@@ -393,23 +407,26 @@ public final class SimulatedTarget implements Target {
         }
     }
 
-    private Optional<String> each(
-            List<String> names, String after, Predicate<RunningNode> applies, Consumer<RunningNode> change)
+    private Optional<String> applyToNodes(
+            List<String> names, String resultingState, Predicate<RunningNode> needsChange, Consumer<RunningNode> change)
             throws CommandException {
-        nodes(names).stream().filter(applies).forEach(change);
-        return Optional.of(names.stream().map(name -> name + " " + after).collect(Collectors.joining(", ")));
+        nodes(names).stream().filter(needsChange).forEach(change);
+        return Optional.of(
+                names.stream().map(name -> name + " " + resultingState).collect(Collectors.joining(", ")));
     }
 
-    private String nodes() throws CommandException {
-        var knowledge = state().knowledge();
-        return knowledge.view().members().stream()
-                .map(member -> member.node() + " "
-                        + (member.node().equals(coordinator) || knowledge.up().contains(member.node()) ? "up" : "down"))
-                .collect(Collectors.joining("\n"));
+    private String describeLiveness() throws CommandException {
+        var knowledge = coordinatorState().knowledge();
+        var lines = new StringJoiner("\n");
+        for (var member : knowledge.view().members()) {
+            boolean isUp = member.node().equals(coordinator) || knowledge.up().contains(member.node());
+            lines.add(member.node() + (isUp ? " up" : " down"));
+        }
+        return lines.toString();
     }
 
     private String replicas(String key) throws CommandException {
-        var state = state();
+        var state = coordinatorState();
         var keyspace = state.schema()
                 .keyspace(currentKeyspace)
                 .orElseThrow(() -> new CommandException("select a keyspace first with USE"))

@@ -27,8 +27,9 @@ final class StoredTraces {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     /** Limits the wait for the events of replicas that respond after the client got its reply. */
-    private static final int POLLS_MAX = 10;
+    private static final int MAX_POLLS = 10;
 
+    /** A time UUID counts in ticks of 100 ns. */
     private static final long TICKS_PER_MICRO = 10;
 
     private StoredTraces() {}
@@ -40,10 +41,7 @@ final class StoredTraces {
         }
         var summary = info.getQueryTrace();
         var coordinator = address(summary.getCoordinatorAddress());
-        var events = events(session, info);
-        for (int i = 0; i < POLLS_MAX && awaitsResponses(events, coordinator) && pause(); i++) {
-            events = events(session, info);
-        }
+        var events = awaitEvents(session, info, coordinator);
         var client = Optional.ofNullable(select(session, info, "sessions").one())
                 .map(row -> row.getInetAddress("client"))
                 .map(InetAddress::getHostAddress);
@@ -57,15 +55,27 @@ final class StoredTraces {
                 events));
     }
 
-    private static boolean awaitsResponses(List<Trace.Event> events, String coordinator) {
+    private static List<Trace.Event> awaitEvents(CqlSession session, ExecutionInfo info, String coordinator) {
+        var events = readEvents(session, info);
+        for (int i = 0; i < MAX_POLLS && hasOutstandingResponses(events, coordinator); i++) {
+            if (!pause()) {
+                break;
+            }
+            events = readEvents(session, info);
+        }
+        return events;
+    }
+
+    private static boolean hasOutstandingResponses(List<Trace.Event> events, String coordinator) {
         var threads = events.stream()
                 .filter(event -> event.source().equals(coordinator))
                 .map(Trace.Event::thread)
                 .toList();
-        return threads.stream()
-                        .filter(name -> name.startsWith(RequestTrace.OUTGOING))
-                        .count()
-                > Collections.frequency(threads, Tracing.Stage.REQUEST_RESPONSE.thread());
+        long requests = threads.stream()
+                .filter(name -> name.startsWith(RequestTrace.OUTGOING))
+                .count();
+        int responses = Collections.frequency(threads, Tracing.Stage.REQUEST_RESPONSE.thread());
+        return requests > responses;
     }
 
     /** Waits for the next poll. Returns false if the thread was interrupted. */
@@ -85,7 +95,7 @@ final class StoredTraces {
         return session.execute(SimpleStatement.newInstance(query).setNode(info.getCoordinator()));
     }
 
-    private static List<Trace.Event> events(CqlSession session, ExecutionInfo info) {
+    private static List<Trace.Event> readEvents(CqlSession session, ExecutionInfo info) {
         return select(session, info, "events").all().stream()
                 .map(StoredTraces::event)
                 .toList();

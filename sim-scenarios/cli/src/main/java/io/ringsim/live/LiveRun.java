@@ -47,21 +47,21 @@ public final class LiveRun {
     /** The virtual time by which a step advances a paused run, so that its first messages arrive. */
     private static final Duration STEP_EFFECT = Duration.ofMillis(100);
 
-    private final PlaygroundScript initial;
+    private final PlaygroundScript initialScript;
 
     /** Serializes the commands that replace the simulation. Acquired before this object's monitor. */
-    private final Object commands = new Object();
+    private final Object commandLock = new Object();
 
     private PlaygroundScript script;
-    private Pass current;
+    private Pass currentPass;
     private View view;
 
     /** The time of the last step, while the run is still paused there. Further steps get the same time. */
-    private Optional<Duration> instant = Optional.empty();
+    private Optional<Duration> pausedStepTime = Optional.empty();
 
     private State state = State.READY;
     private double speed;
-    private boolean stopped;
+    private boolean isStopped;
     private long version = 1;
 
     /** The published state of a simulation. */
@@ -73,11 +73,11 @@ public final class LiveRun {
      * @param speed virtual seconds per real second
      */
     public LiveRun(Scenario scenario, long seed, double speed) {
-        this.initial = PlaygroundScript.of(scenario, seed);
-        this.script = initial;
+        this.initialScript = PlaygroundScript.of(scenario, seed);
+        this.script = initialScript;
         this.speed = speed;
-        this.current = new Pass(initial.openEnded(), Duration.ZERO);
-        this.view = current.view(current.undecided(Duration.ZERO), 0, false);
+        this.currentPass = new Pass(initialScript.openEnded(), Duration.ZERO);
+        this.view = currentPass.view(currentPass.undecided(Duration.ZERO), 0, false);
     }
 
     /** Simulates on the calling thread until {@link #stop}, and passes the result of each finished run to the consumer. */
@@ -101,7 +101,7 @@ public final class LiveRun {
 
     /** Treats a failure to start an added step, such as an error of a token allocator, as a refusal of that step. */
     private synchronized void withdraw(Pass pass, RuntimeException failure) {
-        if (pass.added.isEmpty()) {
+        if (pass.addedStep.isEmpty()) {
             throw failure;
         }
         pass.refusal = Optional.of(Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
@@ -111,9 +111,10 @@ public final class LiveRun {
 
     private synchronized Optional<Pass> nextPass() {
         await(() -> state != State.ENDED);
-        return stopped ? Optional.empty() : Optional.of(current);
+        return isStopped ? Optional.empty() : Optional.of(currentPass);
     }
 
+    /** Publishes the result of a pass. Returns false if the pass is obsolete or its added step was refused. */
     private synchronized boolean finish(Pass pass, RunResult result) {
         if (pass.isObsolete()) {
             return false;
@@ -134,7 +135,7 @@ public final class LiveRun {
      * @throws BadInputException if the step is invalid or the ring refuses it; the run is then unchanged
      */
     void add(String keys) {
-        synchronized (commands) {
+        synchronized (commandLock) {
             tryStep(keys);
         }
     }
@@ -142,10 +143,11 @@ public final class LiveRun {
     private synchronized void tryStep(String keys) {
         requireOpen();
         var before = now();
-        var at = instant.orElseGet(this::nextMillisecond);
+        var at = pausedStepTime.orElseGet(this::nextMillisecond);
         var extended = script.with(at, keys);
+
         var pass = new Pass(extended.openEnded(), at.plus(STEP_EFFECT));
-        pass.added = Optional.of(extended.lastStep());
+        pass.addedStep = Optional.of(extended.lastStep());
         catchUp(pass);
         if (pass.refusal.isPresent()) {
             catchUp(new Pass(script.openEnded(), before));
@@ -154,26 +156,29 @@ public final class LiveRun {
                     extended.lastStep().label() + " was refused: " + pass.refusal.get(),
                     "the step was not added");
         }
+
         script = extended;
-        state = state == State.READY ? State.PAUSED : state;
+        if (state == State.READY) {
+            state = State.PAUSED;
+        }
         boolean staysAtInstant = state == State.PAUSED && !(extended.lastStep().action() instanceof ClientStep);
-        instant = staysAtInstant ? Optional.of(at) : Optional.empty();
-        changed();
+        pausedStepTime = staysAtInstant ? Optional.of(at) : Optional.empty();
+        signalChange();
     }
 
     private void catchUp(Pass pass) {
-        current = pass;
-        changed();
+        currentPass = pass;
+        signalChange();
         await(() -> pass.hasCaughtUp);
     }
 
     /** Discards the added steps, and returns to the start of the scenario. */
     void restart() {
-        synchronized (commands) {
+        synchronized (commandLock) {
             synchronized (this) {
-                script = initial;
+                script = initialScript;
                 state = State.READY;
-                instant = Optional.empty();
+                pausedStepTime = Optional.empty();
                 catchUp(new Pass(script.openEnded(), Duration.ZERO));
             }
         }
@@ -181,28 +186,29 @@ public final class LiveRun {
 
     /** Runs the scenario that {@link #saved} returns to its end, at full speed. Does not wait for the result. */
     void end() {
-        synchronized (commands) {
+        synchronized (commandLock) {
             synchronized (this) {
                 requireOpen();
-                current = new Pass(soFar(), RunListener.NO_PACE);
+                currentPass = new Pass(scenarioSoFar(), RunListener.NO_PACE);
                 state = State.ENDING;
-                changed();
+                signalChange();
             }
         }
     }
 
     /** Returns the scenario file that replays the session. */
     synchronized String saved() {
-        return ScenarioWriter.write(current.target.equals(RunListener.NO_PACE) ? current.scenario : soFar());
+        return ScenarioWriter.write(currentPass.runsToEnd() ? currentPass.scenario : scenarioSoFar());
     }
 
     /** Returns a description of how far the simulation has caught up, or an empty string if it has. */
     synchronized String progress() {
-        if (current.hasCaughtUp) {
+        if (currentPass.hasCaughtUp) {
             return "";
         }
-        String target = current.target.equals(RunListener.NO_PACE) ? "" : " of " + rounded(current.target);
-        return current.reached
+        String target = currentPass.runsToEnd() ? "" : " of " + rounded(currentPass.target);
+        return currentPass
+                .simulatedTime
                 .map(time -> "Simulated " + rounded(time) + target)
                 .orElse("Starting the ring again from time zero");
     }
@@ -211,38 +217,38 @@ public final class LiveRun {
         return Units.formatDuration(Duration.ofMillis(time.toMillis()));
     }
 
-    private Scenario soFar() {
+    private Scenario scenarioSoFar() {
         return script.until(nextMillisecond(), view.events());
     }
 
-    synchronized void pause(boolean on) {
+    synchronized void pause(boolean isPaused) {
         requireOpen();
-        state = on ? State.PAUSED : State.RUNNING;
-        instant = Optional.empty();
-        changed();
+        state = isPaused ? State.PAUSED : State.RUNNING;
+        pausedStepTime = Optional.empty();
+        signalChange();
     }
 
     /** Advances the run by the virtual time of one real second, and pauses it. Blocks until then. */
     void step() {
-        synchronized (commands) {
+        synchronized (commandLock) {
             synchronized (this) {
                 pause(true);
-                current.target = now().plus(virtual(Duration.ofSeconds(1)));
-                current.hasCaughtUp = false;
-                catchUp(current);
+                currentPass.target = now().plus(toVirtualTime(Duration.ofSeconds(1)));
+                currentPass.hasCaughtUp = false;
+                catchUp(currentPass);
             }
         }
     }
 
     synchronized void speed(double next) {
         speed = next;
-        changed();
+        signalChange();
     }
 
     /** Aborts the session without a result. */
     public synchronized void stop() {
-        stopped = true;
-        changed();
+        isStopped = true;
+        signalChange();
     }
 
     private void requireOpen() {
@@ -259,13 +265,13 @@ public final class LiveRun {
         return Duration.ofMillis(now().toMillis() + 1);
     }
 
-    private Duration virtual(Duration real) {
+    private Duration toVirtualTime(Duration real) {
         return Duration.ofNanos((long) (speed * real.toNanos()));
     }
 
     private void await(BooleanSupplier condition) {
         try {
-            waitFor(RunListener.NO_PACE, () -> stopped || condition.getAsBoolean());
+            waitFor(RunListener.NO_PACE, () -> isStopped || condition.getAsBoolean());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             stop();
@@ -280,7 +286,7 @@ public final class LiveRun {
         }
     }
 
-    private void changed() {
+    private void signalChange() {
         version++;
         notifyAll();
     }
@@ -288,15 +294,15 @@ public final class LiveRun {
     /** A versioned snapshot of the run. */
     record Frame(long version, String json) {}
 
-    /** Blocks until the version differs from {@code last} or the timeout expires, and returns the current frame. */
-    synchronized Frame awaitFrame(long last, Duration timeout) throws InterruptedException {
-        waitFor(timeout, () -> version != last);
+    /** Blocks until the version differs from {@code lastVersion} or the timeout expires, and returns the current frame. */
+    synchronized Frame awaitFrame(long lastVersion, Duration timeout) throws InterruptedException {
+        waitFor(timeout, () -> version != lastVersion);
         return new Frame(version, snapshot().json());
     }
 
     /** Returns the HTML page of the playground. Blocks until the ring has started. */
     public synchronized String page() {
-        await(() -> current.hasCaughtUp || !view.run().before().isEmpty());
+        await(() -> currentPass.hasCaughtUp || !view.run().before().isEmpty());
         return snapshot().page();
     }
 
@@ -322,13 +328,18 @@ public final class LiveRun {
         private final Map<NodeId, NodeRun> nodes = new LinkedHashMap<>();
         private Optional<RingInspector> ring = Optional.empty();
         private Optional<StepTrace> trace = Optional.empty();
-        private Optional<Step> added = Optional.empty();
+
+        /** The step that the user has just added, until this pass has caught up with it. */
+        private Optional<Step> addedStep = Optional.empty();
+
+        /** The reason why the ring refused the added step. */
         private Optional<String> refusal = Optional.empty();
-        private Optional<Duration> reached = Optional.empty();
+
+        private Optional<Duration> simulatedTime = Optional.empty();
         private Duration target;
         private boolean hasCaughtUp;
         private Duration pace = Duration.ZERO;
-        private long shownNanos = System.nanoTime();
+        private long lastFrameNanos = System.nanoTime();
 
         Pass(Scenario scenario, Duration target) {
             this.scenario = scenario;
@@ -359,12 +370,12 @@ public final class LiveRun {
             trace.ifPresent(requests -> requests.onEvent(event));
             if (event instanceof RunEvent.OperationEnded ended
                     && ended.outcome() == Expectation.Outcome.REFUSED
-                    && added.filter(step -> isOf(step, ended)).isPresent()) {
+                    && addedStep.filter(step -> isStartedBy(step, ended)).isPresent()) {
                 refusal = Optional.of(ended.reason());
             }
         }
 
-        private static boolean isOf(Step step, RunEvent.OperationEnded ended) {
+        private static boolean isStartedBy(Step step, RunEvent.OperationEnded ended) {
             return step.start() instanceof Step.At at
                     && at.time().compareTo(ended.at()) <= 0
                     && step.node().equals(Optional.of(ended.node()));
@@ -387,49 +398,64 @@ public final class LiveRun {
             var time = progress.virtualTime();
             record.onStreams(time, progress.streams());
             synchronized (LiveRun.this) {
-                reached = Optional.of(time);
+                simulatedTime = Optional.of(time);
                 boolean awaitsResponse =
-                        added.isPresent() && trace.orElseThrow().hasOpenRequests();
-                if (!isObsolete() && time.compareTo(target) >= 0 && !awaitsResponse) {
-                    show(progress);
+                        addedStep.isPresent() && trace.orElseThrow().hasOpenRequests();
+                boolean isFrameReady = time.compareTo(target) >= 0 && !awaitsResponse;
+                if (!isObsolete() && isFrameReady) {
+                    publishFrame(progress);
                 }
-                pace = hasCaughtUp ? virtual(FRAME_INTERVAL) : target.minus(time);
+                pace = hasCaughtUp ? toVirtualTime(FRAME_INTERVAL) : target.minus(time);
                 return !isObsolete();
             }
         }
 
         /** Publishes a frame, and blocks until the next one is due. */
-        private void show(Progress progress) {
+        private void publishFrame(Progress progress) {
             var time = progress.virtualTime();
             long dueNanos = hasCaughtUp ? (long) (time.minus(now()).toNanos() / speed) : 0;
             boolean idle = progress.operations().isEmpty() && !script.hasStepsAfter(time);
             publish(view(undecided(time), progress.events(), idle));
             try {
-                waitFor(Duration.ofNanos(shownNanos + dueNanos - System.nanoTime()), this::isObsolete);
+                waitFor(Duration.ofNanos(lastFrameNanos + dueNanos - System.nanoTime()), this::isObsolete);
             } catch (InterruptedException interrupted) {
                 Thread.currentThread().interrupt();
                 stop();
             }
-            await(() -> isObsolete() || !hasCaughtUp || (state == State.RUNNING && refusal.isEmpty()));
-            shownNanos = System.nanoTime();
+            await(() -> isObsolete() || canAdvance());
+            lastFrameNanos = System.nanoTime();
+        }
+
+        private boolean canAdvance() {
+            return !hasCaughtUp || (state == State.RUNNING && refusal.isEmpty());
+        }
+
+        private boolean runsToEnd() {
+            return target.equals(RunListener.NO_PACE);
         }
 
         private void publish(View next) {
-            view = refusal.isEmpty() ? next : view;
-            added = Optional.empty();
+            if (refusal.isEmpty()) {
+                view = next;
+            }
+            addedStep = Optional.empty();
             hasCaughtUp = true;
-            changed();
+            signalChange();
         }
 
         private boolean isObsolete() {
-            return stopped || !equals(current);
+            return isStopped || !equals(currentPass);
         }
 
+        /** Returns a result without a verdict. Nodes that were added during the run have no statistics yet. */
         private RunResult undecided(Duration time) {
             var runsByNode = new LinkedHashMap<>(nodes);
-            ring.ifPresent(started -> started.nodes()
-                    .forEach(node -> runsByNode.computeIfAbsent(
-                            node.id(), id -> new NodeRun(id, node.location(), node.tokens(), "", true, 0, 0, 0, 0))));
+            if (ring.isPresent()) {
+                for (var node : ring.get().nodes()) {
+                    runsByNode.computeIfAbsent(
+                            node.id(), id -> new NodeRun(id, node.location(), node.tokens(), "", true, 0, 0, 0, 0));
+                }
+            }
             return RunResult.undecided(scenario.name(), scenario.seed(), "", time, List.copyOf(runsByNode.values()));
         }
 

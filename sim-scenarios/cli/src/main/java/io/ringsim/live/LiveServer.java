@@ -52,41 +52,50 @@ public final class LiveServer implements Closeable {
 
     private static void handle(HttpResponder response, Supplier<String> page, Optional<LiveRun> run) {
         String path = response.path();
-        if (!String.valueOf(response.header("Host")).matches("(127\\.0\\.0\\.1|localhost):" + response.port())) {
+        boolean isLoopbackHost =
+                String.valueOf(response.header("Host")).matches("(127\\.0\\.0\\.1|localhost):" + response.port());
+        if (!isLoopbackHost) {
             response.send(403, "text/plain", "invalid Host header; use http://127.0.0.1:" + response.port() + "/\n");
         } else if (path.equals("/") && response.method().equals("GET")) {
             response.sendPage(path, () -> HttpPage.html(page.get()));
-        } else if (path.equals("/play") && run.isPresent()) {
-            response.stream(stream -> events(stream, run.get()));
-        } else if (path.equals("/do") && run.isPresent()) {
-            command(response, run.get());
-        } else if (path.equals("/progress") && run.isPresent()) {
-            response.send(200, "text/plain; charset=utf-8", run.get().progress());
-        } else if (path.equals("/scenario.yaml") && run.isPresent()) {
-            response.send(200, "application/yaml; charset=utf-8", run.get().saved());
-        } else if (path.equals("/report") && run.isPresent()) {
-            run.get()
-                    .report()
-                    .ifPresentOrElse(
-                            html -> response.sendPage(path, () -> HttpPage.html(html)),
-                            () -> response.send(404, "text/plain", "the run has no report yet; press End run\n"));
+        } else if (run.isPresent()) {
+            handlePlayground(response, run.get());
         } else {
-            response.send(
-                    404,
-                    "text/plain",
-                    "not found; the paths are / and, in the playground, /play, /do, /progress, /scenario.yaml and /report\n");
+            sendNotFound(response);
         }
     }
 
+    private static void handlePlayground(HttpResponder response, LiveRun run) {
+        switch (response.path()) {
+            case "/play" -> response.stream(stream -> streamFrames(stream, run));
+            case "/do" -> handleCommand(response, run);
+            case "/progress" -> response.send(200, "text/plain; charset=utf-8", run.progress());
+            case "/scenario.yaml" -> response.send(200, "application/yaml; charset=utf-8", run.saved());
+            case "/report" ->
+                run.report()
+                        .ifPresentOrElse(
+                                html -> response.sendPage(response.path(), () -> HttpPage.html(html)),
+                                () -> response.send(404, "text/plain", "the run has no report yet; press End run\n"));
+            default -> sendNotFound(response);
+        }
+    }
+
+    private static void sendNotFound(HttpResponder response) {
+        response.send(
+                404,
+                "text/plain",
+                "not found; the paths are / and, in the playground, /play, /do, /progress, /scenario.yaml and /report\n");
+    }
+
     /** Streams frames as server-sent events until the client disconnects. */
-    private static void events(HttpResponder response, LiveRun run) throws IOException {
+    private static void streamFrames(HttpResponder response, LiveRun run) throws IOException {
         response.startStream("text/event-stream");
         response.sendChunk(RETRY_FIELD);
-        long last = 0;
+        long lastVersion = 0;
         try {
             while (true) {
-                var frame = run.awaitFrame(last, KEEP_ALIVE_INTERVAL);
-                last = frame.version();
+                var frame = run.awaitFrame(lastVersion, KEEP_ALIVE_INTERVAL);
+                lastVersion = frame.version();
                 response.sendChunk("data: " + frame.json() + "\n\n");
             }
         } catch (InterruptedException closing) {
@@ -94,7 +103,7 @@ public final class LiveServer implements Closeable {
         }
     }
 
-    private static void command(HttpResponder response, LiveRun run) {
+    private static void handleCommand(HttpResponder response, LiveRun run) {
         if (!response.method().equals("POST") || response.header("X-Ringsim") == null) {
             response.send(403, "text/plain", "use POST with the header X-Ringsim\n");
             return;

@@ -20,9 +20,12 @@ import java.util.List;
 record PlaygroundScript(Scenario scenario) {
     private static final Duration LONGEST_SESSION = Duration.ofDays(365);
 
+    /** Effectively no limit, with room to add the scenario's own limit without an overflow. */
+    private static final long UNLIMITED_EVENTS = Long.MAX_VALUE / 2;
+
     /** Generates the random steps once, so that added steps do not change them. */
-    static PlaygroundScript of(Scenario written, long seed) {
-        var scenario = ScenarioGenerator.of(written, seed).withSeed(seed);
+    static PlaygroundScript of(Scenario source, long seed) {
+        var scenario = ScenarioGenerator.of(source, seed).withSeed(seed);
         // Sampling ends some time before a step, so an added step would change what the user has seen.
         return new PlaygroundScript(scenario.withModel(scenario.model().withoutSampling()));
     }
@@ -37,18 +40,20 @@ record PlaygroundScript(Scenario scenario) {
         if (keys.lines().count() != 1) {
             throw BadInputException.in("step", "a step must be one line", "use a step such as fault: crash, node: n1");
         }
+
+        // The step is parsed as part of the whole scenario, so that the reader validates it against the ring.
         var document = ScenarioWriter.toTree(until(at, 0).withTimeline(scenario.timeline()));
         var steps = new ArrayList<>(
                 YamlPath.of("timeline", YamlPath.ANY).in(document).toList());
         steps.add(new Yaml.Flow("{ at: " + Units.formatDuration(at) + ", " + keys + " }"));
-        var edited = document.with(YamlPath.of("timeline"), new Yaml.Sequence(Yaml.GENERATED, steps));
-        var read = ScenarioReader.read(edited, "step", List.of(), new Problems());
-        return new PlaygroundScript(scenario.withTimeline(read.timeline()));
+        var editedDocument = document.with(YamlPath.of("timeline"), new Yaml.Sequence(Yaml.GENERATED, steps));
+        Scenario parsed = ScenarioReader.read(editedDocument, "step", List.of(), new Problems());
+        return new PlaygroundScript(scenario.withTimeline(parsed.timeline()));
     }
 
     /** Returns the scenario that runs while the user watches. */
     Scenario openEnded() {
-        return until(LONGEST_SESSION, Long.MAX_VALUE / 2);
+        return until(LONGEST_SESSION, UNLIMITED_EVENTS);
     }
 
     /** Returns a scenario that runs at least until the given time. Its limits count from that time and event count. */
@@ -74,9 +79,9 @@ record PlaygroundScript(Scenario scenario) {
 
     /** Returns a node name that neither the ring nor a step uses. */
     String unusedName() {
-        var used = scenario.nodes();
-        int number = used.size() + 1;
-        while (used.contains(new NodeId("n" + number))) {
+        var usedIds = scenario.nodes();
+        int number = usedIds.size() + 1;
+        while (usedIds.contains(new NodeId("n" + number))) {
             number++;
         }
         return "n" + number;

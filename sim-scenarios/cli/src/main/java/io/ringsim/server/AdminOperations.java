@@ -65,16 +65,16 @@ final class AdminOperations {
         } else if (response.hasBody()) {
             response.sendText(400, "operations have no request body; put the parameters in the query string");
         } else {
-            response.runAuthorized(authorized -> route(authorized, operationName, arguments(response.query())));
+            response.runAuthorized(authorized -> route(authorized, operationName, parseQuery(response.query())));
         }
     }
 
     private void route(HttpResponder response, String operationName, Map<String, String> arguments) throws IOException {
-        var accepted = AdminParameters.byOperation().get(operationName);
+        var parameters = AdminParameters.byOperation().get(operationName);
         for (var name : arguments.keySet()) {
-            if (accepted != null && !accepted.contains(name)) {
+            if (parameters != null && !parameters.contains(name)) {
                 response.sendText(
-                        400, operationName + " has no parameter '" + name + "'; " + AdminParameters.remedy(accepted));
+                        400, operationName + " has no parameter '" + name + "'; " + AdminParameters.remedy(parameters));
                 return;
             }
         }
@@ -99,44 +99,56 @@ final class AdminOperations {
             return;
         }
         boolean force = "true".equals(arguments.get("force"));
-        if (operationName.equals("remove") && force && arguments.containsKey("node")) {
-            response.sendText(400, "force completes whichever removal this host coordinates; omit the node");
+        boolean hasNode = arguments.containsKey("node");
+        if (operationName.equals("remove") && force) {
+            forceRemoval(response, hasNode);
             return;
-        } else if (operationName.equals("remove") && force) {
-            outcome(response, Outcomes.json(host.forceRemoval().join()));
-            return;
-        } else if (operationName.equals("drain") && !arguments.containsKey("node")) {
-            drain(response);
+        }
+        if (operationName.equals("drain") && !hasNode) {
+            sendOutcome(response, Outcomes.json(host.drain().join()));
             return;
         }
 
         switch (operationName) {
             case "init" -> stream(response, host.foundRing()::follow);
             case "leave" -> leave(response, force);
-            case "cancel" -> {
-                var nodes = arguments.containsKey("node") ? List.of(node) : joiningNodes();
-                if (Collections.disjoint(nodes, joiningNodes()) && cancelRepairs(nodes(arguments))) {
-                    outcome(response, Outcomes.json("completed", "the repair was cancelled"));
-                } else {
-                    stream(response, noSteps -> cancelJoins(nodes));
-                }
-            }
+            case "cancel" -> cancel(response, hasNode ? List.of(node) : joiningNodes(), arguments);
             case "accept" -> stream(response, host.node(node.value()).accept()::follow);
             case "resume" -> stream(response, host.node(node.value()).resumeJoin()::follow);
             case "flush" -> maintain(response, nodes(arguments), RingHost.MaintenanceTask.FLUSH);
             case "compact" -> maintain(response, nodes(arguments), RingHost.MaintenanceTask.COMPACT);
             case "snapshots" ->
-                outcome(response, HostSnapshots.of(host, nodes(arguments)).json());
+                sendOutcome(response, HostSnapshots.of(host, nodes(arguments)).json());
             case "stop" -> {
-                outcome(response, Outcomes.json("completed", "the host is stopping"));
+                sendOutcome(response, Outcomes.json("completed", "the host is stopping"));
                 var unused = host.stop();
             }
-            default -> request(response, operationName, node, arguments);
+            default -> runRequest(response, operationName, node, arguments);
         }
     }
 
+    private void forceRemoval(HttpResponder response, boolean hasNode) throws IOException {
+        if (hasNode) {
+            response.sendText(400, "force completes whichever removal this host coordinates; omit the node");
+        } else {
+            sendOutcome(response, Outcomes.json(host.forceRemoval().join()));
+        }
+    }
+
+    /** Cancels the joins of the nodes or, if none of them is joining, the running repairs. */
+    private void cancel(HttpResponder response, List<NodeId> nodes, Map<String, String> arguments) throws IOException {
+        if (Collections.disjoint(nodes, joiningNodes())) {
+            boolean hasCancelledRepair = cancelRepairs(nodes(arguments));
+            if (hasCancelledRepair) {
+                sendOutcome(response, Outcomes.json("completed", "the repair was cancelled"));
+                return;
+            }
+        }
+        stream(response, noSteps -> cancelJoins(nodes));
+    }
+
     /** Runs the node operation that the named {@link RequestForm} defines. */
-    private void request(HttpResponder response, String operationName, NodeId node, Map<String, String> arguments)
+    private void runRequest(HttpResponder response, String operationName, NodeId node, Map<String, String> arguments)
             throws IOException {
         var form = RequestForms.named(operationName);
         if (form.isEmpty()) {
@@ -147,9 +159,9 @@ final class AdminOperations {
         }
         try {
             if (RequestForms.SNAPSHOTS.contains(form.get())) {
-                snapshots(response, form.get(), arguments);
+                runSnapshotOperation(response, form.get(), arguments);
             } else {
-                stream(response, host.operate(read(form.get(), node, arguments))::follow);
+                stream(response, host.operate(readRequest(form.get(), node, arguments))::follow);
             }
         } catch (MalformedTextException invalid) {
             response.sendText(400, invalid.description() + "; " + invalid.remedy());
@@ -161,9 +173,9 @@ final class AdminOperations {
         if (arguments.containsKey("node")) {
             return List.of(new NodeId(arguments.get("node")));
         }
-        var hosted = hostedNodes();
-        var present = hosted.stream().filter(this::isInRing).toList();
-        return (present.isEmpty() ? hosted : present)
+        var allNodes = hostedNodes();
+        var ringNodes = allNodes.stream().filter(this::isInRing).toList();
+        return (ringNodes.isEmpty() ? allNodes : ringNodes)
                 .stream().map(HostedNode::node).toList();
     }
 
@@ -178,11 +190,13 @@ final class AdminOperations {
     }
 
     /** Takes, clears or loads a snapshot on each node that the operation concerns. */
-    private void snapshots(HttpResponder response, RequestForm form, Map<String, String> arguments) throws IOException {
+    private void runSnapshotOperation(HttpResponder response, RequestForm form, Map<String, String> arguments)
+            throws IOException {
         var nodes = nodes(arguments);
-        var requests = nodes.stream().map(node -> read(form, node, arguments)).toList();
+        var requests =
+                nodes.stream().map(node -> readRequest(form, node, arguments)).toList();
         if (requests.get(0) instanceof TakeSnapshot) {
-            stream(response, steps -> operateInTurn(requests, steps));
+            stream(response, steps -> operateSequentially(requests, steps));
             return;
         } else if (requests.get(0) instanceof LoadSnapshot load && arguments.containsKey("directory")) {
             var fromDirectory =
@@ -190,39 +204,46 @@ final class AdminOperations {
             stream(response, steps -> operateNamingNode(fromDirectory, steps));
             return;
         }
+
         // A node has no automatic snapshot of a table without local data.
-        var listed = HostSnapshots.of(host, nodes);
+        var snapshots = HostSnapshots.of(host, nodes);
         var holders = requests.stream()
-                .filter(target -> !listed.lacks(target.node(), arguments.getOrDefault("tag", "")))
+                .filter(target -> !snapshots.lacks(target.node(), arguments.getOrDefault("tag", "")))
                 .toList();
         if (!holders.isEmpty() && holders.get(0) instanceof LoadSnapshot load) {
-            stream(
-                    response,
-                    steps -> operateInTurn(holders, steps)
-                            .thenCompose(outcome -> outcome instanceof Operation.Completed
-                                    ? HostQueries.ring(host).thenApply(ring -> listed.outcomeOf(load, ring, steps))
-                                    : CompletableFuture.completedFuture(outcome)));
+            stream(response, steps -> loadSnapshots(holders, load, snapshots, steps));
         } else {
-            stream(response, steps -> operateInTurn(holders.isEmpty() ? requests : holders, steps));
+            stream(response, steps -> operateSequentially(holders.isEmpty() ? requests : holders, steps));
         }
     }
 
-    private CompletableFuture<Operation.Outcome> operateInTurn(List<Request> requests, Consumer<Node.Event> steps) {
-        return inTurn(requests, request -> operateNamingNode(request, steps));
+    /** Loads a snapshot on each node that has one, and then reports the ranges that none of the snapshots covers. */
+    private CompletableFuture<Operation.Outcome> loadSnapshots(
+            List<Request> requests, LoadSnapshot load, HostSnapshots snapshots, Consumer<Node.Event> steps) {
+        return operateSequentially(requests, steps)
+                .thenCompose(outcome -> outcome instanceof Operation.Completed
+                        ? HostQueries.ring(host).thenApply(ring -> snapshots.outcomeOf(load, ring, steps))
+                        : CompletableFuture.completedFuture(outcome));
     }
 
-    private Request read(RequestForm form, NodeId node, Map<String, String> arguments) {
-        var live = HostQueries.ring(host).join();
-        var datacenters = live.lines().stream()
+    private CompletableFuture<Operation.Outcome> operateSequentially(
+            List<Request> requests, Consumer<Node.Event> steps) {
+        return runSequentially(requests, request -> operateNamingNode(request, steps));
+    }
+
+    private Request readRequest(RequestForm form, NodeId node, Map<String, String> arguments) {
+        var ring = HostQueries.ring(host).join();
+        var datacenters = ring.lines().stream()
                 .map(line -> line.endpoint().location().datacenter())
                 .distinct()
                 .sorted()
                 .toList();
         // Without a live schema the host rejects the request anyway, and its reason is the more useful one.
-        var keyspaces = live.from().isEmpty()
+        var keyspaces = ring.from().isEmpty()
                 ? List.of(arguments.getOrDefault("keyspace", ""))
-                : live.keyspaces().stream().map(Keyspace::name).toList();
-        var formValues = new FormValues(live.partitioner(), datacenters, keyspaces);
+                : ring.keyspaces().stream().map(Keyspace::name).toList();
+        var formValues = new FormValues(ring.partitioner(), datacenters, keyspaces);
+
         var values = new TreeMap<String, String>();
         for (var field : form.fields()) {
             var text = arguments.get(field.name());
@@ -236,10 +257,6 @@ final class AdminOperations {
         return formValues.read(form, node, values);
     }
 
-    private void drain(HttpResponder response) throws IOException {
-        outcome(response, Outcomes.json(host.drain().join()));
-    }
-
     private void maintain(HttpResponder response, List<NodeId> nodes, RingHost.MaintenanceTask task)
             throws IOException {
         var problems = new ArrayList<String>();
@@ -248,10 +265,10 @@ final class AdminOperations {
                 problems.add(node + ": " + failed.reason());
             }
         }
-        outcome(response, Outcomes.json(problems));
+        sendOutcome(response, Outcomes.json(problems));
     }
 
-    private static void outcome(HttpResponder response, String json) throws IOException {
+    private static void sendOutcome(HttpResponder response, String json) throws IOException {
         response.sendJson(200, json + "\n");
     }
 
@@ -281,35 +298,36 @@ final class AdminOperations {
     private boolean cancelRepairs(List<NodeId> nodes) {
         boolean hasCancelled = false;
         for (var node : nodes) {
-            hasCancelled |= host.node(node.value())
-                            .cancelRepair()
-                            .outcome()
-                            .toCompletableFuture()
-                            .join()
-                    instanceof Operation.Completed;
+            var outcome = host.node(node.value())
+                    .cancelRepair()
+                    .outcome()
+                    .toCompletableFuture()
+                    .join();
+            hasCancelled |= outcome instanceof Operation.Completed;
         }
         return hasCancelled;
     }
 
     /** Cancels the last node first, so that none of the others gets its turn in between. */
     private CompletableFuture<Operation.Outcome> cancelJoins(List<NodeId> nodes) {
+        if (nodes.isEmpty()) {
+            return CompletableFuture.completedFuture(
+                    new Operation.Refused("no node of this host is joining or repairing"));
+        }
         var lastFirst = new ArrayList<>(nodes);
         Collections.reverse(lastFirst);
-        return nodes.isEmpty()
-                ? CompletableFuture.completedFuture(
-                        new Operation.Refused("no node of this host is joining or repairing"))
-                : inTurn(
-                        lastFirst,
-                        node -> host.node(node.value()).cancelJoin().outcome().toCompletableFuture());
+        return runSequentially(
+                lastFirst,
+                node -> host.node(node.value()).cancelJoin().outcome().toCompletableFuture());
     }
 
     /** Runs an operation for one item after the other, and returns the first outcome that is not {@code Completed}, or the last one. */
-    private static <T> CompletableFuture<Operation.Outcome> inTurn(
+    private static <T> CompletableFuture<Operation.Outcome> runSequentially(
             List<T> items, Function<T, CompletableFuture<Operation.Outcome>> operation) {
         return operation
                 .apply(items.get(0))
                 .thenCompose(outcome -> outcome instanceof Operation.Completed && items.size() > 1
-                        ? inTurn(items.subList(1, items.size()), operation)
+                        ? runSequentially(items.subList(1, items.size()), operation)
                         : CompletableFuture.completedFuture(outcome));
     }
 
@@ -333,6 +351,7 @@ final class AdminOperations {
             HttpResponder response, Function<Consumer<Node.Event>, CompletableFuture<Operation.Outcome>> operation)
             throws IOException {
         response.startStream("application/x-ndjson");
+        // An empty element marks the end of the operation.
         var steps = new LinkedBlockingQueue<Optional<Node.Event>>();
         var outcome = operation
                 .apply(step -> steps.add(Optional.of(step)))
@@ -348,7 +367,7 @@ final class AdminOperations {
     }
 
     /** Parses the query string of a URL. The values of a repeated parameter are joined with commas. */
-    private static Map<String, String> arguments(@Nullable String query) {
+    private static Map<String, String> parseQuery(@Nullable String query) {
         var parameters = new TreeMap<String, String>();
         for (var pair : query == null ? new String[0] : query.split("&", -1)) {
             int equals = pair.indexOf('=');

@@ -19,18 +19,23 @@ public final class AdminParameters {
     /** Returns a new map from the name of each operation to the names of its parameters. */
     public static SortedMap<String, SortedSet<String>> byOperation() {
         var byOperation = new TreeMap<String, SortedSet<String>>();
-        Function<String, SortedSet<String>> of = name -> byOperation.computeIfAbsent(name, any -> new TreeSet<>());
+        Function<String, SortedSet<String>> parametersOf =
+                name -> byOperation.computeIfAbsent(name, any -> new TreeSet<>());
         for (var form : RequestForms.ALL) {
-            of.apply(form.name()).add("node");
-            form.fields().forEach(field -> of.apply(form.name()).add(field.name()));
+            var parameters = parametersOf.apply(form.name());
+            parameters.add("node");
+            form.fields().forEach(field -> parameters.add(field.name()));
         }
-        for (var test : TestOperation.values()) {
-            of.apply(test.toString()).addAll(test.parameters());
+        for (var operation : TestOperation.values()) {
+            parametersOf.apply(operation.toString()).addAll(operation.parameters());
         }
+
+        // These operations and parameters have no request form: AdminOperations handles them itself.
         byOperation.put("init", new TreeSet<>());
-        List.of("accept", "cancel", "snapshots").forEach(name -> of.apply(name).add("node"));
-        List.of("leave", "remove").forEach(name -> of.apply(name).add("force"));
-        of.apply("load-snapshot").add("directory");
+        List.of("accept", "cancel", "snapshots")
+                .forEach(name -> parametersOf.apply(name).add("node"));
+        List.of("leave", "remove").forEach(name -> parametersOf.apply(name).add("force"));
+        parametersOf.apply("load-snapshot").add("directory");
         return byOperation;
     }
 

@@ -2,7 +2,6 @@ package io.ringsim.server;
 
 import akka.actor.typed.ActorSystem;
 import io.ringsim.host.HostQueries;
-import io.ringsim.host.HostedNode;
 import io.ringsim.host.LiveRing;
 import io.ringsim.host.Readiness;
 import io.ringsim.host.RingHost;
@@ -110,41 +109,42 @@ final class AdminServer implements Closeable {
         } else if (!response.method().equals("GET")) {
             response.sendText(405, "this path supports only GET; operations are POST requests to /admin/...");
         } else {
-            show(response, path, "format=text".equals(response.query()));
+            handleGet(response, path, "format=text".equals(response.query()));
         }
     }
 
-    private void show(HttpResponder response, String path, boolean asText) {
+    private void handleGet(HttpResponder response, String path, boolean asText) {
         switch (path) {
             case "/" -> response.sendPage(path, () -> HttpPage.html(page.html()));
             case "/play" -> response.stream(page::stream);
             case "/alive" -> response.sendText(200, "alive");
             case "/ready" -> response.sendPage(path, () -> ready(ring()));
-            case "/events" -> response.stream(this::events);
+            case "/events" -> response.stream(this::streamEvents);
             case "/metrics" ->
                 response.sendPage(path, () -> new HttpPage(200, PrometheusExporter.CONTENT_TYPE, metrics()));
-            default -> {
-                var page = Arrays.stream(StatusPage.values())
-                        .filter(candidate -> candidate.path().equals(path))
-                        .findFirst();
-                if (page.isEmpty()) {
-                    response.sendText(
-                            404,
-                            "unknown path " + path
-                                    + "; the paths are / for a browser, /alive, /ready, /events, /metrics, /status, /ring,"
-                                    + " /info, /netstats, /gossipinfo");
-                } else if (asText) {
-                    response.sendPage(
-                            path + "?format=text",
-                            () -> new HttpPage(
-                                    200, "text/plain; charset=utf-8", page.get().text(ring())));
-                } else {
-                    response.sendPage(
-                            path,
-                            () -> new HttpPage(
-                                    200, "application/json", page.get().json(ring())));
-                }
-            }
+            default -> sendStatusPage(response, path, asText);
+        }
+    }
+
+    private void sendStatusPage(HttpResponder response, String path, boolean asText) {
+        var statusPage = Arrays.stream(StatusPage.values())
+                .filter(candidate -> candidate.path().equals(path))
+                .findFirst();
+        if (statusPage.isEmpty()) {
+            response.sendText(
+                    404,
+                    "unknown path " + path
+                            + "; the paths are / for a browser, /alive, /ready, /events, /metrics, /status, /ring,"
+                            + " /info, /netstats, /gossipinfo");
+        } else if (asText) {
+            response.sendPage(
+                    path + "?format=text",
+                    () -> new HttpPage(
+                            200, "text/plain; charset=utf-8", statusPage.get().text(ring())));
+        } else {
+            response.sendPage(
+                    path,
+                    () -> new HttpPage(200, "application/json", statusPage.get().json(ring())));
         }
     }
 
@@ -158,14 +158,13 @@ final class AdminServer implements Closeable {
         var notReadyReason = Readiness.notReadyReason(ring);
         var text = new StringBuilder(
                 notReadyReason.map(reason -> "not ready: " + reason).orElse("ready"));
-        ring.host().nodes().stream()
-                .filter(HostedNode::isSettled)
-                // The reason may already quote the problem.
-                .filter(node -> node.problem()
-                        .filter(notReadyReason.orElse("")::endsWith)
-                        .isEmpty())
-                .flatMap(node -> node.problemDescription().stream())
-                .forEach(problem -> text.append('\n').append(problem));
+        for (var node : ring.host().nodes()) {
+            boolean isQuotedInReason =
+                    node.problem().filter(notReadyReason.orElse("")::endsWith).isPresent();
+            if (node.isSettled() && !isQuotedInReason) {
+                node.problemDescription().ifPresent(problem -> text.append('\n').append(problem));
+            }
+        }
         return HttpPage.text(notReadyReason.isEmpty() ? 200 : 503, text.toString());
     }
 
@@ -174,12 +173,12 @@ final class AdminServer implements Closeable {
     }
 
     /** Streams node events until the client disconnects. */
-    private void events(HttpResponder response) throws IOException {
+    private void streamEvents(HttpResponder response) throws IOException {
         response.startStream("text/event-stream");
-        try (var watch = new HostEventSubscription(subject.system())) {
+        try (var subscription = new HostEventSubscription(subject.system())) {
             while (true) {
-                var event = watch.next(KEEP_ALIVE_INTERVAL);
-                long missed = watch.missed();
+                var event = subscription.next(KEEP_ALIVE_INTERVAL);
+                long missed = subscription.missed();
                 if (missed > 0) {
                     response.sendChunk("event: missed\ndata: " + missed + "\n\n");
                 }

@@ -69,17 +69,19 @@ final class GcInspector implements AutoCloseable {
     }
 
     private void onNotification(Notification notification) {
-        if (notification.getType().equals(GarbageCollectionNotificationInfo.GARBAGE_COLLECTION_NOTIFICATION)) {
-            var collection = GarbageCollectionNotificationInfo.from((CompositeData) notification.getUserData());
-            var info = collection.getGcInfo();
-            levelOf(collection.getGcName(), Duration.ofMillis(info.getDuration()))
-                    .ifPresent(level -> log.accept(
-                            level,
-                            collection.getGcName() + " paused the process for "
-                                    + Amounts.duration(Duration.ofMillis(info.getDuration())) + " ("
-                                    + collection.getGcCause() + "); heap " + heap(info.getMemoryUsageBeforeGc())
-                                    + " -> " + heap(info.getMemoryUsageAfterGc())));
+        if (!notification.getType().equals(GarbageCollectionNotificationInfo.GARBAGE_COLLECTION_NOTIFICATION)) {
+            return;
         }
+        var collection = GarbageCollectionNotificationInfo.from((CompositeData) notification.getUserData());
+        var pause = Duration.ofMillis(collection.getGcInfo().getDuration());
+        levelOf(collection.getGcName(), pause).ifPresent(level -> log.accept(level, describe(collection, pause)));
+    }
+
+    private static String describe(GarbageCollectionNotificationInfo collection, Duration pause) {
+        var info = collection.getGcInfo();
+        return collection.getGcName() + " paused the process for " + Amounts.duration(pause) + " ("
+                + collection.getGcCause() + "); heap " + usedHeap(info.getMemoryUsageBeforeGc()) + " -> "
+                + usedHeap(info.getMemoryUsageAfterGc());
     }
 
     /** Returns the level at which a collection is logged, or empty if it was short or did not pause the application. */
@@ -100,7 +102,7 @@ final class GcInspector implements AutoCloseable {
         return collector.endsWith(" Cycles");
     }
 
-    private static String heap(Map<String, MemoryUsage> pools) {
+    private static String usedHeap(Map<String, MemoryUsage> pools) {
         return Amounts.bytes(ManagementFactory.getMemoryPoolMXBeans().stream()
                 .filter(pool -> pool.getType() == MemoryType.HEAP)
                 .map(MemoryPoolMXBean::getName)

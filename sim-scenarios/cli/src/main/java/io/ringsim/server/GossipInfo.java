@@ -24,9 +24,9 @@ final class GossipInfo {
         for (var state : ring.gossip()) {
             text.append("/" + state.node() + "\n  generation:" + state.generation() + "\n");
             text.append("  heartbeat:" + state.heartbeat() + "\n");
-            state.states()
-                    .forEach(value ->
-                            text.append("  " + value.name() + ":" + value.version() + ":" + value.value() + "\n"));
+            for (var value : state.states()) {
+                text.append("  " + value.name() + ":" + value.version() + ":" + value.value() + "\n");
+            }
         }
         for (var endpoint : clusterLayerStates(ring)) {
             text.append("/" + endpoint.node() + "\n  generation:" + endpoint.generation() + "\n");

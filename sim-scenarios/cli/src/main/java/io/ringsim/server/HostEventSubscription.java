@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class HostEventSubscription implements Closeable {
     private static final int MAX_EVENTS = 10_000;
 
-    private static final AtomicLong NAMES = new AtomicLong();
+    private static final AtomicLong NEXT_WATCHER_ID = new AtomicLong();
 
     private final BlockingQueue<Node.Event> events = new LinkedBlockingQueue<>(MAX_EVENTS);
     private final AtomicLong missed = new AtomicLong();
@@ -37,7 +37,9 @@ final class HostEventSubscription implements Closeable {
     HostEventSubscription(ActorSystem<RingHost.Command> host) {
         this.host = host;
         this.watcher = host.systemActorOf(
-                Behaviors.receiveMessage(this::onEvent), "ringsim-watch-" + NAMES.incrementAndGet(), Props.empty());
+                Behaviors.receiveMessage(this::onEvent),
+                "ringsim-watch-" + NEXT_WATCHER_ID.incrementAndGet(),
+                Props.empty());
         host.tell(new RingHost.Watch(watcher));
     }
 

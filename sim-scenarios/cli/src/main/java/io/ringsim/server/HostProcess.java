@@ -62,7 +62,7 @@ public final class HostProcess implements AutoCloseable {
     private final AdminServer admin;
     private final GcInspector gcInspector;
     /** Completes {@link #TERMINATION_TIMEOUT} after the host and all of its nodes have stopped. */
-    private final CompletableFuture<Done> gaveUp;
+    private final CompletableFuture<Done> terminationDeadline;
 
     private HostProcess(
             HostDirectory directory,
@@ -76,7 +76,7 @@ public final class HostProcess implements AutoCloseable {
         this.system = system;
         this.admin = admin;
         this.gcInspector = gcInspector;
-        this.gaveUp = stopped.thenCompose(done -> terminationTimeout());
+        this.terminationDeadline = stopped.thenCompose(done -> terminationTimeout());
     }
 
     /**
@@ -91,7 +91,8 @@ public final class HostProcess implements AutoCloseable {
     /** Starts a host, and runs a check after it has locked its data directory and before it binds any port. */
     public static HostProcess start(HostConfig config, Runnable check) throws IOException {
         var token = AdminToken.read(config.admin().tokenFile());
-        config.directories().check(config.settings().directorySettings()); // before a misplaced or empty first directory is claimed
+        // The check comes first, so that a misplaced or empty first directory is not claimed.
+        config.directories().check(config.settings().directorySettings());
         var directory = HostDirectory.take(config.settings().directorySettings());
         var gcInspector = GcInspector.logging(config.gcLogThreshold(), config.gcWarnThreshold());
         try {
@@ -112,14 +113,14 @@ public final class HostProcess implements AutoCloseable {
                 var admin = AdminServer.start(host, system, config, token, requests);
                 HostParts.drainOnShutdown(system);
                 return new HostProcess(directory, host, system, admin, gcInspector, stopped);
-            } catch (IOException failed) {
+            } catch (IOException failure) {
                 system.terminate();
-                throw failed;
+                throw failure;
             }
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException failure) {
             gcInspector.close();
             directory.close();
-            throw failed;
+            throw failure;
         }
     }
 
@@ -141,8 +142,8 @@ public final class HostProcess implements AutoCloseable {
             throws IOException {
         try {
             return ActorSystem.create(host, HostConfig.SYSTEM, akka);
-        } catch (Exception failed) {
-            throw new IOException("the host cannot start: " + failed.getMessage(), failed);
+        } catch (Exception failure) {
+            throw new IOException("the host cannot start: " + failure.getMessage(), failure);
         }
     }
 
@@ -168,13 +169,13 @@ public final class HostProcess implements AutoCloseable {
     public TerminationReason awaitTermination() throws IOException {
         try {
             var terminated = system.getWhenTerminated().toCompletableFuture();
-            CompletableFuture.anyOf(terminated, gaveUp).join();
+            CompletableFuture.anyOf(terminated, terminationDeadline).join();
             if (!terminated.isDone()) {
                 LoggerFactory.getLogger(HostProcess.class)
                         .info("All nodes have stopped, but Akka is still closing its connections; not waiting for it");
             }
-        } catch (CompletionException failed) {
-            throw new IOException("the host failed: " + failed.getCause(), failed);
+        } catch (CompletionException failure) {
+            throw new IOException("the host failed: " + failure.getCause(), failure);
         } finally {
             gcInspector.close();
             admin.close();
@@ -189,19 +190,15 @@ public final class HostProcess implements AutoCloseable {
 
     /** Returns the reason why a host's actor system terminated. */
     static TerminationReason terminationReason(ActorSystem<?> system) {
-        var reason = CoordinatedShutdown.get(system).getShutdownReason();
-        if (reason.filter(ClusterFormation.Rejoin.class::isInstance).isPresent()) {
+        var reason = CoordinatedShutdown.get(system).getShutdownReason().orElse(null);
+        if (reason instanceof ClusterFormation.Rejoin) {
             return TerminationReason.REJOINS;
         }
-        if (reason.filter(candidate ->
-                        candidate == StopRequested.INSTANCE || candidate == CoordinatedShutdown.jvmExitReason())
-                .isPresent()) {
+        if (reason == StopRequested.INSTANCE || reason == CoordinatedShutdown.jvmExitReason()) {
             return TerminationReason.STOPPED;
         }
-        return reason.filter(CoordinatedShutdown.clusterDowningReason().getClass()::isInstance)
-                        .isPresent()
-                ? TerminationReason.DOWNED
-                : TerminationReason.FAILED;
+        boolean isDowned = CoordinatedShutdown.clusterDowningReason().getClass().isInstance(reason);
+        return isDowned ? TerminationReason.DOWNED : TerminationReason.FAILED;
     }
 
     private static CompletableFuture<Done> terminationTimeout() {

@@ -35,17 +35,18 @@ record HostSnapshots(SortedMap<NodeId, Snapshots.Found> byNode, List<String> pro
 
     /** Lists the snapshots of the nodes. Blocks. */
     static HostSnapshots of(RingHost host, List<NodeId> nodes) {
-        var listed = new HostSnapshots(new TreeMap<>(), new ArrayList<>());
+        var byNode = new TreeMap<NodeId, Snapshots.Found>();
+        var problems = new ArrayList<String>();
         for (var node : nodes) {
             var outcome = HostQueries.snapshots(host, node).join();
-            if (outcome instanceof Snapshots.Found found) {
-                listed.byNode.put(node, found);
-                found.problems().forEach(problem -> listed.problems.add(node + ": " + problem));
+            if (outcome instanceof Snapshots.Found listing) {
+                byNode.put(node, listing);
+                listing.problems().forEach(problem -> problems.add(node + ": " + problem));
             } else {
-                listed.problems.add(node + ": " + ((Maintenance.Failed) outcome).reason());
+                problems.add(node + ": " + ((Maintenance.Failed) outcome).reason());
             }
         }
-        return listed;
+        return new HostSnapshots(byNode, problems);
     }
 
     /** Returns whether the node's snapshots are known, and none has the name. */
@@ -64,34 +65,43 @@ record HostSnapshots(SortedMap<NodeId, Snapshots.Found> byNode, List<String> pro
      */
     Operation.Outcome outcomeOf(LoadSnapshot load, LiveRing ring, Consumer<Node.Event> steps) {
         var name = load.scope().name();
-        var skipped = byNode.keySet().stream().filter(node -> lacks(node, name)).toList();
+        var skippedNodes =
+                byNode.keySet().stream().filter(node -> lacks(node, name)).toList();
         var warning = new Operation.Step("Warning: this node has no snapshot " + name
                 + "; if it had rows, load the snapshots of their other replicas");
-        skipped.forEach(node -> steps.accept(new Node.OperationProgressed(node, load, warning)));
+        skippedNodes.forEach(node -> steps.accept(new Node.OperationProgressed(node, load, warning)));
         var snapshots = byNode.values().stream()
                 .flatMap(listing -> listing.snapshots().stream())
                 .toList();
-        return new Operation.Completed(List.of(), load.missing(snapshots, skipped, ring.keyspaces(), ring.members()));
+        return new Operation.Completed(
+                List.of(), load.missing(snapshots, skippedNodes, ring.keyspaces(), ring.members()));
     }
 
     /** Returns the outcome of the operation {@code snapshots}, as one line of JSON. */
     String json() {
         var snapshots = new ArrayList<SnapshotJson>();
-        byNode.forEach((node, listing) -> listing.snapshots()
-                .forEach(snapshot -> snapshots.add(new SnapshotJson(
-                        snapshot.spec().name(),
-                        node.value(),
-                        node + "/" + snapshot.directory(),
-                        Instant.ofEpochMilli(snapshot.manifest().createdMillis())
-                                .toString(),
-                        snapshot.manifest().expires().map(Instant::toString),
-                        snapshot.manifest().bytes(),
-                        snapshot.manifest().tables().stream()
-                                .map(files -> files.table().toString())
-                                .toList()))));
+        byNode.forEach((node, listing) -> snapshots.addAll(toJson(node, listing)));
         return Outcomes.json(
                 problems.isEmpty() ? "completed" : "failed",
                 String.join("; ", problems),
                 Collections.singletonMap("snapshots", snapshots));
+    }
+
+    private static List<SnapshotJson> toJson(NodeId node, Snapshots.Found listing) {
+        var rows = new ArrayList<SnapshotJson>();
+        for (var snapshot : listing.snapshots()) {
+            var manifest = snapshot.manifest();
+            rows.add(new SnapshotJson(
+                    snapshot.spec().name(),
+                    node.value(),
+                    node + "/" + snapshot.directory(),
+                    Instant.ofEpochMilli(manifest.createdMillis()).toString(),
+                    manifest.expires().map(Instant::toString),
+                    manifest.bytes(),
+                    manifest.tables().stream()
+                            .map(files -> files.table().toString())
+                            .toList()));
+        }
+        return rows;
     }
 }

@@ -91,21 +91,21 @@ public final class HttpListener implements Closeable {
     }
 
     private final EventLoopGroup loop = new NioEventLoopGroup(1, new DefaultThreadFactory("ringsim-http", true));
-    private final ThreadFactory threads = new DefaultThreadFactory("ringsim-http-worker", true);
-    private final ExecutorService workers = Executors.newCachedThreadPool(threads);
-    private final ThreadPoolExecutor streamers = new ThreadPoolExecutor(
+    private final ThreadFactory workerThreadFactory = new DefaultThreadFactory("ringsim-http-worker", true);
+    private final ExecutorService workers = Executors.newCachedThreadPool(workerThreadFactory);
+    private final ThreadPoolExecutor streamExecutor = new ThreadPoolExecutor(
             MAX_STREAMS,
             MAX_STREAMS,
             IDLE_THREAD_TIMEOUT.toSeconds(),
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(),
-            threads);
-    private final ConnectionSlots waiting = new ConnectionSlots(MAX_WAITING);
-    private final ConnectionSlots unread = new ConnectionSlots(MAX_UNREAD);
-    private final ConnectionSlots streams = new ConnectionSlots(MAX_STREAMS);
-    private final ThrottledLog rejections = new ThrottledLog(LOG::warn);
-    private final ThrottledLog bugs = new ThrottledLog(LOG::error);
-    private final AtomicBoolean hasLoggedBug = new AtomicBoolean();
+            workerThreadFactory);
+    private final ConnectionSlots requestSlots = new ConnectionSlots(MAX_WAITING);
+    private final ConnectionSlots slowReaderSlots = new ConnectionSlots(MAX_UNREAD);
+    private final ConnectionSlots streamSlots = new ConnectionSlots(MAX_STREAMS);
+    private final ThrottledLog rejectionLog = new ThrottledLog(LOG::warn);
+    private final ThrottledLog internalErrorLog = new ThrottledLog(LOG::error);
+    private final AtomicBoolean hasLoggedStackTrace = new AtomicBoolean();
 
     /** The requests that wait for the next rendering of a page. A key is present while a thread renders its page. */
     private final Map<String, Set<HttpResponder>> waitingForPage = new LinkedHashMap<>();
@@ -114,8 +114,8 @@ public final class HttpListener implements Closeable {
 
     private HttpListener(InetSocketAddress requested, Optional<Supplier<SSLEngine>> tls, Handler handler)
             throws IOException {
-        streamers.allowCoreThreadTimeOut(true);
-        var bound = new ServerBootstrap()
+        streamExecutor.allowCoreThreadTimeOut(true);
+        var bindResult = new ServerBootstrap()
                 .group(loop)
                 .channel(NioServerSocketChannel.class)
                 .option(ChannelOption.SO_BACKLOG, BACKLOG)
@@ -125,26 +125,30 @@ public final class HttpListener implements Closeable {
                 .childHandler(new ChannelInitializer<SocketChannel>() {
                     @Override
                     protected void initChannel(SocketChannel channel) {
-                        tls.ifPresent(engines -> channel.pipeline().addLast(new SslHandler(engines.get())));
-                        var limits = new HttpDecoderConfig()
-                                .setMaxInitialLineLength(MAX_LINE_BYTES)
-                                .setMaxHeaderSize(MAX_HEADER_BYTES);
-                        channel.pipeline()
-                                .addLast(
-                                        new SizeLimit(),
-                                        new HttpRequestDecoder(limits),
-                                        new HttpResponseEncoder(),
-                                        new Connection(channel, handler));
+                        initPipeline(channel, tls, handler);
                     }
                 })
                 .bind(requested)
                 .awaitUninterruptibly();
-        if (!bound.isSuccess()) {
+        if (!bindResult.isSuccess()) {
             close();
             throw new IOException(
-                    Objects.requireNonNullElse(bound.cause().getMessage(), "unresolved address"), bound.cause());
+                    Objects.requireNonNullElse(bindResult.cause().getMessage(), "unresolved address"),
+                    bindResult.cause());
         }
-        this.address = (InetSocketAddress) bound.channel().localAddress();
+        this.address = (InetSocketAddress) bindResult.channel().localAddress();
+    }
+
+    private void initPipeline(SocketChannel channel, Optional<Supplier<SSLEngine>> tls, Handler handler) {
+        var pipeline = channel.pipeline();
+        tls.ifPresent(engines -> pipeline.addLast(new SslHandler(engines.get())));
+        var limits =
+                new HttpDecoderConfig().setMaxInitialLineLength(MAX_LINE_BYTES).setMaxHeaderSize(MAX_HEADER_BYTES);
+        pipeline.addLast(
+                new SizeLimit(),
+                new HttpRequestDecoder(limits),
+                new HttpResponseEncoder(),
+                new Connection(channel, handler));
     }
 
     /**
@@ -166,13 +170,13 @@ public final class HttpListener implements Closeable {
 
     /** Closes a connection that sends more than a request needs. */
     private static final class SizeLimit extends ChannelInboundHandlerAdapter {
-        private long received;
+        private long receivedBytes;
 
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {
             var bytes = (ByteBuf) message;
-            received += bytes.readableBytes();
-            if (received > MAX_REQUEST_BYTES) {
+            receivedBytes += bytes.readableBytes();
+            if (receivedBytes > MAX_REQUEST_BYTES) {
                 bytes.release();
                 var unused = context.close();
             } else {
@@ -189,13 +193,13 @@ public final class HttpListener implements Closeable {
         private final ConnectionSlots.Slot slot;
         private final Future<?> deadline;
         private @Nullable HttpRequest request;
-        private boolean isComplete;
+        private boolean isRequestComplete;
 
         private Connection(SocketChannel channel, Handler handler) {
             this.channel = channel;
             this.handler = handler;
             this.client = channel.remoteAddress().getAddress().getHostAddress();
-            this.slot = occupy(waiting);
+            this.slot = occupy(requestSlots);
             this.deadline = closeAfter(REQUEST_TIMEOUT);
         }
 
@@ -209,7 +213,7 @@ public final class HttpListener implements Closeable {
 
         private ConnectionSlots.Slot occupy(ConnectionSlots slots) {
             var occupied = slots.add(client, () -> {
-                rejections.warn("Closed an HTTP connection from " + client + ": too many connections");
+                rejectionLog.warn("Closed an HTTP connection from " + client + ": too many connections");
                 close();
             });
             onClose(occupied::release);
@@ -232,28 +236,30 @@ public final class HttpListener implements Closeable {
 
         @Override
         protected void channelRead0(ChannelHandlerContext context, HttpObject part) {
-            if (isComplete) {
+            if (isRequestComplete) {
                 return;
             }
             if (part instanceof HttpRequest head) {
                 request = head;
             }
             var head = Objects.requireNonNull(request);
-            isComplete = part instanceof LastHttpContent || part.decoderResult().isFailure();
-            if (isComplete) {
-                deadline.cancel(false);
-                var uri = part.decoderResult().isSuccess() ? parse(head.uri()) : Optional.<URI>empty();
-                run(
-                        new HttpResponder(this, head, uri.orElse(URI.create("/"))),
-                        uri.isPresent()
-                                ? handler
-                                : response -> response.sendText(400, "the request is malformed or too large"));
+            isRequestComplete =
+                    part instanceof LastHttpContent || part.decoderResult().isFailure();
+            if (!isRequestComplete) {
+                return;
             }
+
+            deadline.cancel(false);
+            var uri = part.decoderResult().isSuccess() ? parse(head.uri()) : Optional.<URI>empty();
+            Handler rejectMalformed = response -> response.sendText(400, "the request is malformed or too large");
+            run(
+                    new HttpResponder(this, head, uri.orElse(URI.create("/"))),
+                    uri.isPresent() ? handler : rejectMalformed);
         }
 
         @Override
         public void userEventTriggered(ChannelHandlerContext context, Object event) {
-            if (event instanceof ChannelInputShutdownEvent && !isComplete) {
+            if (event instanceof ChannelInputShutdownEvent && !isRequestComplete) {
                 close();
             }
         }
@@ -265,7 +271,7 @@ public final class HttpListener implements Closeable {
             if (cause instanceof Error) { // Netty would only log it
                 onFatalError(cause);
             } else if (cause instanceof SSLException) {
-                rejections.warn("Closed an HTTPS connection from " + client + ": " + cause.getMessage());
+                rejectionLog.warn("Closed an HTTPS connection from " + client + ": " + cause.getMessage());
             }
             close();
         }
@@ -274,10 +280,10 @@ public final class HttpListener implements Closeable {
         void finish(HttpObject response) {
             try {
                 channel.eventLoop().execute(() -> {
-                    var written = channel.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
-                    if (!written.isDone()) {
+                    var write = channel.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
+                    if (!write.isDone()) {
                         slot.release();
-                        occupy(unread);
+                        occupy(slowReaderSlots);
                         var unused = closeAfter(HttpResponder.WRITE_TIMEOUT);
                     }
                 });
@@ -293,17 +299,19 @@ public final class HttpListener implements Closeable {
                 }
                 var requests = waitingForPage.computeIfAbsent(key, any -> new LinkedHashSet<>());
                 requests.add(response);
-                onClose(() -> {
-                    synchronized (waitingForPage) {
-                        requests.remove(response);
-                    }
-                });
+                onClose(() -> stopWaiting(requests, response));
+            }
+        }
+
+        private void stopWaiting(Set<HttpResponder> requests, HttpResponder response) {
+            synchronized (waitingForPage) {
+                requests.remove(response);
             }
         }
 
         void stream(HttpResponder response, Handler body) {
             slot.release();
-            occupy(streams);
+            occupy(streamSlots);
             var task = new FutureTask<>(() -> {
                 try {
                     runToEnd(response, body);
@@ -312,9 +320,9 @@ public final class HttpListener implements Closeable {
                 }
                 return true;
             });
-            streamers.execute(task);
+            streamExecutor.execute(task);
             onClose(() -> {
-                streamers.remove(task);
+                streamExecutor.remove(task);
                 task.cancel(true);
             });
         }
@@ -382,10 +390,10 @@ public final class HttpListener implements Closeable {
         if (failure instanceof CompletionException) {
             return HttpPage.text(503, "the host did not respond: " + failure.getMessage());
         }
-        if (hasLoggedBug.compareAndSet(false, true)) {
+        if (hasLoggedStackTrace.compareAndSet(false, true)) {
             LOG.error("The request for {} failed with an internal error", path, failure);
         } else {
-            bugs.warn("The request for " + path + " failed with an internal error: " + failure);
+            internalErrorLog.warn("The request for " + path + " failed with an internal error: " + failure);
         }
         return HttpPage.text(500, "internal error; see the host's log");
     }
@@ -396,6 +404,6 @@ public final class HttpListener implements Closeable {
         loop.shutdownGracefully(0, REQUEST_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                 .awaitUninterruptibly();
         workers.shutdownNow();
-        streamers.shutdownNow();
+        streamExecutor.shutdownNow();
     }
 }

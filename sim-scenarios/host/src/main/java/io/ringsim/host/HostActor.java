@@ -207,7 +207,8 @@ final class HostActor extends AbstractBehavior<Command> {
         this.settings = settings;
         this.supervisor = supervisor;
         this.disks = parts.disks();
-        this.directories = new DirectoryKeeper(settings.directorySettings(), disks, system, LoggerFactory.getLogger(RingHost.class));
+        this.directories = new DirectoryKeeper(
+                settings.directorySettings(), disks, system, LoggerFactory.getLogger(RingHost.class));
         directories.syncCommitLogs();
         directories.forgetIfAccepted();
         this.hooks = parts.nodes();
@@ -229,8 +230,14 @@ final class HostActor extends AbstractBehavior<Command> {
         this.schemaFile = spawnSchemaFileUpdater(context, settings);
         var opened = context.messageAdapter(CqlListener.ListenerState.class, ListenerChanged::new);
         this.listeners = settings.clients()
-                .map(ports ->
-                        new CqlListeners(context, settings.ring().cluster(), ports, layer.hosts(), parts.cql(), parts.interceptor(), opened));
+                .map(ports -> new CqlListeners(
+                        context,
+                        settings.ring().cluster(),
+                        ports,
+                        layer.hosts(),
+                        parts.cql(),
+                        parts.interceptor(),
+                        opened));
         boolean isWholeRing = !HostLinks.hasArtery(system);
         this.founders = new FoundingNodes(
                 settings,

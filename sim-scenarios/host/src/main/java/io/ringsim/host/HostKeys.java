@@ -370,9 +370,7 @@ public final class HostKeys {
         checkReplacedNodes(settings, host);
         int clients = port("cql-port");
         var admission = CqlAccessSettings.of(users()).withTls(new TlsKeys(this, "cql-tls").ofClients());
-        var hostSettings = (clients == 0
-                        ? settings
-                        : settings.with(new ClientPorts(bindAddress(), clients, admission)))
+        var hostSettings = (clients == 0 ? settings : settings.with(new ClientPorts(bindAddress(), clients, admission)))
                 .with(joining(settings.nodes().keySet()))
                 .with(tuning())
                 .with(warnings())

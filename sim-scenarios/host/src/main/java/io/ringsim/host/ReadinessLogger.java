@@ -149,7 +149,8 @@ final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
                         .isPresent()) {
             return;
         }
-        var now = new ArrayList<>(SchemaDrift.between(settings.ring().keyspaces(), settings.ring().schema(), node.schema(), isEmbedded));
+        var now = new ArrayList<>(
+                SchemaDrift.between(settings.ring().keyspaces(), settings.ring().schema(), node.schema(), isEmbedded));
         if (isEmbedded && HostLinks.hasArtery(system)) {
             now.addAll(MemberPlacement.warnings(node.knowledge(), hosts));
         }

@@ -48,7 +48,8 @@ class RingRestartTest {
                 await(orders.put("key " + round, "tea", QUORUM));
                 assertThat(await(orders.scan(QUORUM).runWith(Sink.seq(), system)))
                         .hasSize(round + 1);
-                assertThatThrownBy(() -> HostDirectory.take(settings.directorySettings())).hasMessageContaining("locked");
+                assertThatThrownBy(() -> HostDirectory.take(settings.directorySettings()))
+                        .hasMessageContaining("locked");
                 await(host.stop());
             }
 

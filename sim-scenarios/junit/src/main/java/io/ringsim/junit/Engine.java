@@ -128,7 +128,7 @@ final class Engine {
     /** Threads that the ring starts inherit the context class loader, through which libraries find their configuration. */
     private static Object invoke(Method method, @Nullable Object target, Object[] arguments) throws Throwable {
         var thread = Thread.currentThread();
-        var application = thread.getContextClassLoader();
+        var applicationLoader = thread.getContextClassLoader();
         thread.setContextClassLoader(method.getDeclaringClass().getClassLoader());
         try {
             return method.invoke(target, arguments);
@@ -137,7 +137,7 @@ final class Engine {
                     ? new UncheckedIOException(failed)
                     : thrown.getTargetException();
         } finally {
-            thread.setContextClassLoader(application);
+            thread.setContextClassLoader(applicationLoader);
         }
     }
 }

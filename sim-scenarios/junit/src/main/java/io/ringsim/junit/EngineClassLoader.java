@@ -32,16 +32,15 @@ final class EngineClassLoader extends ClassLoader {
 
     EngineClassLoader() throws IOException {
         super("ringsim", getPlatformClassLoader());
-        try (var index = nested("classpath")) {
-            for (var name : new String(index.readAllBytes(), StandardCharsets.UTF_8)
-                    .strip()
-                    .split(",", -1)) {
+        try (var index = openNested("classpath")) {
+            String jarNames = new String(index.readAllBytes(), StandardCharsets.UTF_8).strip();
+            for (var name : jarNames.split(",", -1)) {
                 jars.add(extract(name));
             }
         }
     }
 
-    private static InputStream nested(String name) {
+    private static InputStream openNested(String name) {
         var stream = EngineClassLoader.class.getResourceAsStream(DIRECTORY + name);
         if (stream == null) {
             throw new IllegalStateException(
@@ -53,7 +52,7 @@ final class EngineClassLoader extends ClassLoader {
     /** The file is unlinked once it is open, so that even a killed JVM leaves nothing behind. */
     private static JarFile extract(String name) throws IOException {
         var file = Files.createTempFile("ringsim-", ".jar");
-        try (var in = nested(name);
+        try (var in = openNested(name);
                 var out = Files.newOutputStream(file)) {
             in.transferTo(out);
         } catch (IOException failed) {

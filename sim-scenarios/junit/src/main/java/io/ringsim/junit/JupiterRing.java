@@ -1,5 +1,6 @@
 package io.ringsim.junit;
 
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -38,17 +39,17 @@ final class JupiterRing extends TestRing
     private static final int MAX_IDLE_RINGS = 4;
 
     /** The unshared rings whose tests have ended, oldest first. Also guards the usage fields of all rings. */
-    private static final Deque<JupiterRing> IDLE = new ArrayDeque<>();
+    private static final Deque<JupiterRing> IDLE_RINGS = new ArrayDeque<>();
 
     private static final AtomicLong LOCK_ORDER = new AtomicLong();
-    private static final ThreadLocal<List<JupiterRing>> LOCKED = ThreadLocal.withInitial(ArrayList::new);
+    private static final ThreadLocal<List<JupiterRing>> LOCKED_RINGS = ThreadLocal.withInitial(ArrayList::new);
 
     /** Faults affect the whole ring, so its tests take turns. */
     private final ReentrantLock lock = new ReentrantLock();
 
     private final long lockOrder = LOCK_ORDER.incrementAndGet();
     private final Optional<StackWalker.StackFrame> initializer;
-    private final Set<String> users = new HashSet<>();
+    private final Set<String> activeContextIds = new HashSet<>();
     private boolean isShared;
     private Runnable restoreKeyspaces = () -> {};
 
@@ -58,67 +59,78 @@ final class JupiterRing extends TestRing
     }
 
     static TestRing create(RingDefinition definition) {
-        return new JupiterRing(
-                definition,
-                StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-                        .walk(frames -> frames.filter(
-                                        frame -> frame.getMethodName().endsWith("init>"))
-                                .findFirst()));
+        return new JupiterRing(definition, findInitializer());
     }
 
-    /** Returns true if a field initializer of this test class or of its instance created the ring. */
+    /** Returns the innermost constructor ({@code <init>}) or static initializer ({@code <clinit>}) on the stack. */
+    private static Optional<StackWalker.StackFrame> findInitializer() {
+        var walker = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+        return walker.walk(frames ->
+                frames.filter(frame -> frame.getMethodName().endsWith("init>")).findFirst());
+    }
+
+    /** Returns true if a field initializer of this test class, of its instance or of an enclosing class created the ring. */
     private boolean belongsTo(Class<?> test) {
-        return initializer
-                        .filter(frame -> frame.getMethodName().equals("<init>")
-                                ? frame.getDeclaringClass().isAssignableFrom(test)
-                                : frame.getDeclaringClass().equals(test))
-                        .isPresent()
-                || (test.getEnclosingClass() != null && belongsTo(test.getEnclosingClass()));
+        if (initializer.filter(frame -> isInitializerOf(frame, test)).isPresent()) {
+            return true;
+        }
+        Class<?> enclosingClass = test.getEnclosingClass();
+        return enclosingClass != null && belongsTo(enclosingClass);
+    }
+
+    private static boolean isInitializerOf(StackWalker.StackFrame frame, Class<?> test) {
+        boolean isConstructor = frame.getMethodName().equals("<init>");
+        return isConstructor
+                ? frame.getDeclaringClass().isAssignableFrom(test)
+                : frame.getDeclaringClass().equals(test);
     }
 
     @Override
     public TestRing start() {
-        synchronized (IDLE) {
+        synchronized (IDLE_RINGS) {
             isShared = true;
-            IDLE.remove(this);
+            IDLE_RINGS.remove(this);
         }
         return super.start();
     }
 
     private void enter(ExtensionContext context) {
-        synchronized (IDLE) {
-            isShared |= IDLE.remove(this) || !belongsTo(context.getRequiredTestClass());
-            users.add(context.getUniqueId());
+        synchronized (IDLE_RINGS) {
+            boolean wasIdle = IDLE_RINGS.remove(this);
+            isShared |= wasIdle || !belongsTo(context.getRequiredTestClass());
+            activeContextIds.add(context.getUniqueId());
         }
         super.start();
     }
 
     private void leave(ExtensionContext context) {
-        synchronized (IDLE) {
-            if (users.remove(context.getUniqueId()) && users.isEmpty() && !isShared) {
-                IDLE.add(this);
+        synchronized (IDLE_RINGS) {
+            boolean wasActive = activeContextIds.remove(context.getUniqueId());
+            boolean wasLastUser = wasActive && activeContextIds.isEmpty();
+            if (wasLastUser && !isShared) {
+                IDLE_RINGS.add(this);
             }
-            if (IDLE.size() > MAX_IDLE_RINGS) {
-                IDLE.remove().close();
+            if (IDLE_RINGS.size() > MAX_IDLE_RINGS) {
+                IDLE_RINGS.remove().close();
             }
         }
     }
 
     /** A test may have several rings. Locking them in one global order prevents deadlocks. */
     private void lock() {
-        var locked = LOCKED.get();
+        var lockedRings = LOCKED_RINGS.get();
         if (lock.tryLock()) {
-            locked.add(this);
+            lockedRings.add(this);
             return;
         }
-        locked.forEach(ring -> ring.lock.unlock());
-        locked.add(this);
-        locked.sort(Comparator.comparingLong(ring -> ring.lockOrder));
-        locked.forEach(ring -> ring.lock.lock());
+        lockedRings.forEach(ring -> ring.lock.unlock());
+        lockedRings.add(this);
+        lockedRings.sort(Comparator.comparingLong(ring -> ring.lockOrder));
+        lockedRings.forEach(ring -> ring.lock.lock());
     }
 
     private void unlock() {
-        if (LOCKED.get().remove(this)) {
+        if (LOCKED_RINGS.get().remove(this)) {
             lock.unlock();
         }
     }
@@ -186,13 +198,15 @@ final class JupiterRing extends TestRing
     /** Leaves {@code @Autowired} parameters and constructors to Spring, because JUnit rejects competing resolvers. */
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-        return parameter.getParameter().getType().getName().equals("com.datastax.oss.driver.api.core.CqlSession")
-                && Stream.of(
-                                parameter.getParameter().getAnnotations(),
-                                parameter.getDeclaringExecutable().getAnnotations())
-                        .flatMap(Stream::of)
-                        .noneMatch(annotation ->
-                                annotation.annotationType().getName().startsWith("org.springframework.beans."));
+        String typeName = parameter.getParameter().getType().getName();
+        return typeName.equals("com.datastax.oss.driver.api.core.CqlSession")
+                && !hasSpringAnnotation(parameter.getParameter())
+                && !hasSpringAnnotation(parameter.getDeclaringExecutable());
+    }
+
+    private static boolean hasSpringAnnotation(AnnotatedElement element) {
+        return Stream.of(element.getAnnotations())
+                .anyMatch(annotation -> annotation.annotationType().getName().startsWith("org.springframework.beans."));
     }
 
     @Override

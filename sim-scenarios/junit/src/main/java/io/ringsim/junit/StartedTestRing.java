@@ -36,9 +36,9 @@ final class StartedTestRing {
     }
 
     static StartedTestRing start(RingDefinition definition) {
-        var application = Objects.requireNonNullElse(
+        var applicationLoader = Objects.requireNonNullElse(
                 Thread.currentThread().getContextClassLoader(), StartedTestRing.class.getClassLoader());
-        var loading = HAS_DRIVER ? TestSessions.loadInBackground() : CompletableFuture.completedFuture(null);
+        var driverWarmUp = HAS_DRIVER ? TestSessions.loadInBackground() : CompletableFuture.completedFuture(null);
         var ring = new StartedTestRing(definition);
         try {
             boolean isCreated = Engine.bridge()
@@ -47,12 +47,12 @@ final class StartedTestRing {
                             definition.keyspace,
                             definition.replication(),
                             definition.scripts,
-                            name -> script(application, name));
+                            name -> readScript(applicationLoader, name));
             if (!isCreated && definition.replicas.isPresent()) {
                 throw new IllegalArgumentException("a script creates the keyspace " + definition.keyspace
                         + ", so replicationFactor(...) has no effect; remove one of the two");
             }
-            loading.join();
+            driverWarmUp.join();
             return ring;
         } catch (RuntimeException failed) {
             ring.nodes.close();
@@ -60,8 +60,8 @@ final class StartedTestRing {
         }
     }
 
-    private static String script(ClassLoader application, String name) {
-        try (var resource = application.getResourceAsStream(name.replaceFirst("^(classpath:)?/?", ""))) {
+    private static String readScript(ClassLoader applicationLoader, String name) {
+        try (var resource = applicationLoader.getResourceAsStream(name.replaceFirst("^(classpath:)?/?", ""))) {
             var bytes = resource != null ? resource.readAllBytes() : Files.readAllBytes(Path.of(name));
             return StandardCharsets.UTF_8
                     .newDecoder()
@@ -120,15 +120,15 @@ final class StartedTestRing {
     }
 
     synchronized void reset() {
-        var unused = Engine.bridge().clearRules(handle);
+        var unfiredRules = Engine.bridge().clearRules(handle);
         nodes.resetClock();
         nodes.recover();
         numbers(nodes.contactPoints()).forEach(number -> awaitSessions(number, true));
-        checkAllFired(unused);
+        checkAllFired(unfiredRules);
     }
 
     synchronized void close() {
-        var unused = Engine.bridge().clearRules(handle);
+        var unfiredRules = Engine.bridge().clearRules(handle);
         try {
             if (sessions != null) {
                 sessions.close();
@@ -136,12 +136,12 @@ final class StartedTestRing {
         } finally {
             nodes.close();
         }
-        checkAllFired(unused);
+        checkAllFired(unfiredRules);
     }
 
-    private static void checkAllFired(List<String> unused) {
-        if (!unused.isEmpty()) {
-            throw new AssertionError(String.join("\n", unused));
+    private static void checkAllFired(List<String> unfiredRules) {
+        if (!unfiredRules.isEmpty()) {
+            throw new AssertionError(String.join("\n", unfiredRules));
         }
     }
 }

@@ -71,14 +71,14 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
         if (isRunning()) {
             throw new IllegalStateException("the ring is already running; configure it before its first use");
         }
-        var changed = definition.copy();
-        change.accept(changed);
+        var newDefinition = definition.copy();
+        change.accept(newDefinition);
         return isOnClassPath("org.junit.jupiter.api.extension.InvocationInterceptor")
-                ? JupiterRing.create(changed)
-                : new TestRing(changed);
+                ? JupiterRing.create(newDefinition)
+                : new TestRing(newDefinition);
     }
 
-    private static int positive(String name, int count) {
+    private static int requirePositive(String name, int count) {
         if (count < 1) {
             throw new IllegalArgumentException(name + " (" + count + ") must be at least 1");
         }
@@ -94,9 +94,9 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
         if (name.isBlank() || definition.datacenters.contains(name)) {
             throw new IllegalArgumentException("datacenters need distinct, non-blank names, not '" + name + "'");
         }
-        var added = Collections.nCopies(positive("nodes", nodes), name);
+        var newNodes = Collections.nCopies(requirePositive("nodes", nodes), name);
         return with(copy -> copy.datacenters =
-                Stream.concat(copy.datacenters.stream(), added.stream()).toList());
+                Stream.concat(copy.datacenters.stream(), newNodes.stream()).toList());
     }
 
     /**
@@ -107,7 +107,7 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
      * @throws IllegalArgumentException if the count is less than 1
      */
     public TestRing racks(int count) {
-        return with(copy -> copy.racks = positive("racks", count));
+        return with(copy -> copy.racks = requirePositive("racks", count));
     }
 
     /**
@@ -117,7 +117,7 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
      * @throws IllegalArgumentException if the count is less than 1
      */
     public TestRing numTokens(int count) {
-        return with(copy -> copy.vnodes = positive("numTokens", count));
+        return with(copy -> copy.vnodes = requirePositive("numTokens", count));
     }
 
     /**
@@ -136,7 +136,7 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
      * @throws IllegalArgumentException if the factor is less than 1
      */
     public TestRing replicationFactor(int factor) {
-        return with(copy -> copy.replicas = OptionalInt.of(positive("the replication factor", factor)));
+        return with(copy -> copy.replicas = OptionalInt.of(requirePositive("the replication factor", factor)));
     }
 
     /**
@@ -204,11 +204,11 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
      */
     @Override
     public synchronized void close() {
-        var closing = running;
+        var startedRing = running;
         running = null;
         isClosed = true;
-        if (closing != null) {
-            closing.close();
+        if (startedRing != null) {
+            startedRing.close();
         }
     }
 

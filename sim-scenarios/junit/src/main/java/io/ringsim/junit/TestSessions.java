@@ -22,7 +22,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** The Java driver sessions of a ring, tuned for tests. This class is loaded only if the application has the driver. Thread-safe. */
 final class TestSessions {
-    private static final Duration RECONNECTION = Duration.ofMillis(50);
+    private static final Duration RECONNECTION_DELAY = Duration.ofMillis(50);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -58,15 +58,15 @@ final class TestSessions {
 
     /** Returns an action that undoes any later USE on the sessions. */
     synchronized Runnable saveKeyspaces() {
-        var saved = new TreeMap<String, CqlIdentifier>();
+        var savedKeyspaces = new TreeMap<String, CqlIdentifier>();
         byDatacenter.forEach(
-                (datacenter, session) -> session.getKeyspace().ifPresent(name -> saved.put(datacenter, name)));
-        return () -> restoreKeyspaces(saved);
+                (datacenter, session) -> session.getKeyspace().ifPresent(name -> savedKeyspaces.put(datacenter, name)));
+        return () -> restoreKeyspaces(savedKeyspaces);
     }
 
-    private synchronized void restoreKeyspaces(Map<String, CqlIdentifier> saved) {
+    private synchronized void restoreKeyspaces(Map<String, CqlIdentifier> savedKeyspaces) {
         byDatacenter.forEach((datacenter, session) -> {
-            var keyspace = saved.getOrDefault(datacenter, CqlIdentifier.fromInternal(definition.keyspace));
+            var keyspace = savedKeyspaces.getOrDefault(datacenter, CqlIdentifier.fromInternal(definition.keyspace));
             if (!session.isClosed() && !session.getKeyspace().equals(Optional.of(keyspace))) {
                 session.execute("USE " + keyspace.asCql(false));
             }
@@ -78,6 +78,18 @@ final class TestSessions {
     }
 
     static CqlSession open(List<InetSocketAddress> contactPoints, String datacenter, RingDefinition definition) {
+        var builder = CqlSession.builder()
+                .addContactPoints(contactPoints)
+                .withLocalDatacenter(datacenter)
+                .withKeyspace(CqlIdentifier.fromInternal(definition.keyspace))
+                .withConfigLoader(DriverConfigLoader.fromMap(driverOptions()));
+        definition.users.entrySet().stream()
+                .findFirst()
+                .ifPresent(user -> builder.withAuthCredentials(user.getKey(), user.getValue()));
+        return builder.build();
+    }
+
+    private static OptionsMap driverOptions() {
         // Ignore application.conf: its contact points would be added to these, and could belong to a real cluster.
         var options = OptionsMap.driverDefaults();
         options.put(TypedDriverOption.METADATA_SCHEMA_WINDOW, Duration.ofMillis(1));
@@ -95,22 +107,14 @@ final class TestSessions {
         options.put(TypedDriverOption.NETTY_ADMIN_SHUTDOWN_UNIT, "MILLISECONDS");
         options.put(TypedDriverOption.NETTY_ADMIN_SHUTDOWN_QUIET_PERIOD, 50);
         options.put(TypedDriverOption.NETTY_ADMIN_SHUTDOWN_TIMEOUT, 15_000);
-        options.put(TypedDriverOption.RECONNECTION_BASE_DELAY, RECONNECTION);
+        options.put(TypedDriverOption.RECONNECTION_BASE_DELAY, RECONNECTION_DELAY);
         options.put(TypedDriverOption.RECONNECTION_MAX_DELAY, Duration.ofSeconds(1));
         options.put(TypedDriverOption.REQUEST_TIMEOUT, Duration.ofSeconds(25)); // after the nodes' own timeouts
         options.put(TypedDriverOption.METADATA_SCHEMA_REQUEST_TIMEOUT, Duration.ofSeconds(10));
         options.put(TypedDriverOption.CONNECTION_SET_KEYSPACE_TIMEOUT, Duration.ofSeconds(10));
         options.put(TypedDriverOption.CONNECTION_INIT_QUERY_TIMEOUT, Duration.ofSeconds(10));
         options.put(TypedDriverOption.CONTROL_CONNECTION_TIMEOUT, Duration.ofSeconds(10));
-        var session = CqlSession.builder()
-                .addContactPoints(contactPoints)
-                .withLocalDatacenter(datacenter)
-                .withKeyspace(CqlIdentifier.fromInternal(definition.keyspace))
-                .withConfigLoader(DriverConfigLoader.fromMap(options));
-        definition.users.entrySet().stream()
-                .findFirst()
-                .ifPresent(user -> session.withAuthCredentials(user.getKey(), user.getValue()));
-        return session.build();
+        return options;
     }
 
     /**
@@ -143,12 +147,13 @@ final class TestSessions {
 
     /** The node's state alone is not enough: the control connection may be open before the pool. */
     private static boolean isUsable(CqlSession session, Node node) {
+        if (node.getState() != NodeState.UP) {
+            return false;
+        }
         try {
-            return node.getState() == NodeState.UP
-                    && session.execute(SimpleStatement.newInstance("SELECT key FROM system.local")
-                                            .setNode(node))
-                                    .one()
-                            != null;
+            var probe =
+                    SimpleStatement.newInstance("SELECT key FROM system.local").setNode(node);
+            return session.execute(probe).one() != null;
         } catch (DriverException notYet) {
             return false;
         }

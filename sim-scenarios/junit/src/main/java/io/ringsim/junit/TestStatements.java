@@ -54,7 +54,7 @@ public final class TestStatements {
      * executed. The error has the consistency level, the required replicas and the write type that Cassandra would report.
      */
     public void timeOut() {
-        add("TIMEOUT", Duration.ZERO);
+        addRule("TIMEOUT", Duration.ZERO);
     }
 
     /**
@@ -62,17 +62,17 @@ public final class TestStatements {
      * write twice. Reads are not affected.
      */
     public void timeOutAfterApplying() {
-        add("TIMEOUT_AFTER_APPLYING", Duration.ZERO);
+        addRule("TIMEOUT_AFTER_APPLYING", Duration.ZERO);
     }
 
     /** Makes matching requests fail with an Unavailable error that lacks one replica. By default, drivers retry once on another node. */
     public void beUnavailable() {
-        add("UNAVAILABLE", Duration.ZERO);
+        addRule("UNAVAILABLE", Duration.ZERO);
     }
 
     /** Makes matching requests fail with an Overloaded error. By default, drivers retry idempotent statements on other nodes. */
     public void beOverloaded() {
-        add("OVERLOADED", Duration.ZERO);
+        addRule("OVERLOADED", Duration.ZERO);
     }
 
     /**
@@ -81,10 +81,10 @@ public final class TestStatements {
      * @param delay the minimum latency; positive, with millisecond precision
      */
     public void answerLate(Duration delay) {
-        add("DELAY", delay);
+        addRule("DELAY", delay);
     }
 
-    private void add(String effect, Duration delay) {
+    private void addRule(String effect, Duration delay) {
         Engine.bridge().addRule(ring.running().handle, selector, node, times, effect, delay);
     }
 

@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
@@ -38,22 +39,48 @@ final class ByteConservation {
     /** The sections that round to no byte, and so are not streamed, add up to less than this. */
     private static final long UNSTREAMED_BYTES = 100;
 
+    /**
+     * The initial data of one table that a node stores now.
+     *
+     * @param times the write times of the initial data that has not expired
+     * @param distinct the data of all SSTables, with overlaps counted once
+     * @param sstables the data of each SSTable
+     */
+    private record StoredData(
+            NodeId node,
+            Keyspace keyspace,
+            TableId table,
+            WriteTimes times,
+            SizedData distinct,
+            List<SizedData> sstables) {
+        /** Returns whether the SSTables overlap by more than the rounding error of one byte each. */
+        boolean hasDuplicates() {
+            return sstables.stream().mapToLong(SizedData::bytes).sum() > distinct.bytes() + sstables.size();
+        }
+
+        long bytesWithDuplicates(Coverage coverage) {
+            return sstables.stream()
+                    .mapToLong(data -> data.within(coverage).bytes())
+                    .sum();
+        }
+    }
+
     private final RingInspector ring;
-    private final Map<NodeId, SizedStore> initial;
+    private final Map<NodeId, SizedStore> initialStores;
     private final TokenRing initialRing;
     private final TokenRing members;
     private final boolean mayHaveDuplicates;
-    private final NavigableSet<Token> tokens = new TreeSet<>();
-    private final Map<SizedTable, SizedData> originals = new HashMap<>();
+    private final NavigableSet<Token> splitTokens = new TreeSet<>();
+    private final Map<SizedTable, SizedData> initialDataCache = new HashMap<>();
     private final CheckTally tally = new CheckTally();
 
-    private ByteConservation(RingInspector ring, TokenRing members, Map<NodeId, SizedStore> initial) {
+    private ByteConservation(RingInspector ring, TokenRing members, Map<NodeId, SizedStore> initialStores) {
         this.members = members;
         this.ring = ring;
-        this.initial = initial;
+        this.initialStores = initialStores;
         this.initialRing = ring.design().ring();
-        tokens.addAll(initialRing.tokens());
-        tokens.addAll(members.tokens());
+        splitTokens.addAll(initialRing.tokens());
+        splitTokens.addAll(members.tokens());
         var streaming = ring.operations().stream()
                 .filter(operation -> operation.isBegun() && !operation.isRestart() && !operation.is(Cleanup.class))
                 .toList();
@@ -63,23 +90,20 @@ final class ByteConservation {
     }
 
     /** Checks the tables of all members, given the initial store of each initial member. */
-    static CheckResult of(RingInspector ring, TokenRing members, Map<NodeId, SizedStore> initial) {
-        var conservation = new ByteConservation(ring, members, initial);
+    static CheckResult of(RingInspector ring, TokenRing members, Map<NodeId, SizedStore> initialStores) {
+        var conservation = new ByteConservation(ring, members, initialStores);
         for (var node : members.nodes()) {
             var store = ring.node(node).sizedDisk().store();
             for (var keyspace : ring.design().keyspaces()) {
-                store.tablesOf(keyspace.name()).forEach(table -> conservation.check(node, keyspace, table));
+                store.tablesOf(keyspace.name()).forEach(table -> conservation.checkTable(node, keyspace, table));
             }
         }
         return conservation.tally.result();
     }
 
-    private void check(NodeId node, Keyspace keyspace, SizedTable table) {
-        var times = WriteTimes.between(
-                Math.max(
-                        WriteTimes.PAST.oldest(),
-                        ring.node(node).sizedDisk().unexpired(table.id()).oldest()),
-                0);
+    private void checkTable(NodeId node, Keyspace keyspace, SizedTable table) {
+        long oldestUnexpired = ring.node(node).sizedDisk().unexpired(table.id()).oldest();
+        var times = WriteTimes.between(Math.max(WriteTimes.PAST.oldest(), oldestUnexpired), 0);
         if (table.sstables().isEmpty() || times.isEmpty()) {
             return;
         }
@@ -87,45 +111,51 @@ final class ByteConservation {
         if (table.equals(initialTable(node, table.id()))) {
             return;
         }
-        var distinct = table.dataDuring(times);
+
         var sstables = table.sstables().stream()
                 .map(sstable -> sstable.data().during(times))
                 .toList();
-        boolean hasDuplicates =
-                sstables.stream().mapToLong(SizedData::bytes).sum() > distinct.bytes() + sstables.size();
-        var isPartlyCleaned = partlyCleaned(node, keyspace.name());
-        for (var range : split(distinct.coverage())) {
-            var covered = Coverage.of(List.of(range));
-            var copies = keyspace.replication().replicas(initialRing, range.right()).stream()
-                    .map(replica -> original(replica, table.id())
-                            .within(covered)
-                            .during(times)
-                            .bytes())
-                    .toList();
-            if (copies.isEmpty() || covered.width().signum() == 0) {
+        var stored = new StoredData(node, keyspace, table.id(), times, table.dataDuring(times), sstables);
+        firstViolation(stored).ifPresent(tally::violation);
+    }
+
+    /** Returns the violation of the first range in which the node has lost or invented bytes. */
+    private Optional<Violation> firstViolation(StoredData stored) {
+        boolean hasUnexpectedDuplicates = stored.hasDuplicates() && !mayHaveDuplicates;
+        var isPartlyCleaned = partlyCleaned(stored.node(), stored.keyspace().name());
+        for (var range : split(stored.distinct().coverage())) {
+            var coverage = Coverage.of(List.of(range));
+            var initialSizes = initialSizes(stored, range);
+            if (initialSizes.isEmpty() || coverage.width().signum() == 0) {
                 continue;
             }
-            var sources = ring.streams().sources(keyspace.name(), range.right(), node);
-            long once = distinct.within(covered).bytes();
-            long held = hasDuplicates && !mayHaveDuplicates
-                    ? sstables.stream()
-                            .mapToLong(data -> data.within(covered).bytes())
-                            .sum()
-                    : once;
-            boolean isLost = exceeds(Collections.min(copies), once) && !isPartlyCleaned.test(range.right());
-            boolean isInvented =
-                    exceeds(once, Collections.max(copies)) || exceeds(held, once * Math.max(1, sources.size()));
+
+            var sources = ring.streams().sources(stored.keyspace().name(), range.right(), stored.node());
+            long distinctBytes = stored.distinct().within(coverage).bytes();
+            long storedBytes = hasUnexpectedDuplicates ? stored.bytesWithDuplicates(coverage) : distinctBytes;
+
+            boolean isLost =
+                    exceeds(Collections.min(initialSizes), distinctBytes) && !isPartlyCleaned.test(range.right());
+            boolean isInvented = exceeds(distinctBytes, Collections.max(initialSizes))
+                    || exceeds(storedBytes, distinctBytes * Math.max(1, sources.size()));
             if (isLost || isInvented) {
-                var location = new DataLocator(ring, members, keyspace.replication(), table.id())
-                        .of(range)
-                        .sentBy(sources, node);
-                var message = node + " has " + held + " bytes of " + table.id() + " in " + range
-                        + ", but the initial replicas of that range had " + copies;
-                tally.violation(
-                        Violation.of(ViolationKind.BYTES_CHANGED, message, node).at(location));
-                return;
+                var locator = new DataLocator(ring, members, stored.keyspace().replication(), stored.table());
+                var message = stored.node() + " has " + storedBytes + " bytes of " + stored.table() + " in " + range
+                        + ", but the initial replicas of that range had " + initialSizes;
+                return Optional.of(Violation.of(ViolationKind.BYTES_CHANGED, message, stored.node())
+                        .at(locator.of(range).sentBy(sources, stored.node())));
             }
         }
+        return Optional.empty();
+    }
+
+    /** Returns the unexpired bytes that each initial replica of a range had in that range. */
+    private List<Long> initialSizes(StoredData stored, TokenRange range) {
+        var coverage = Coverage.of(List.of(range));
+        return stored.keyspace().replication().replicas(initialRing, range.right()).stream()
+                .map(replica -> initialData(replica, stored.table()))
+                .map(data -> data.within(coverage).during(stored.times()).bytes())
+                .toList();
     }
 
     private static boolean exceeds(long bytes, long limit) {
@@ -133,11 +163,12 @@ final class ByteConservation {
     }
 
     private SizedTable initialTable(NodeId node, TableId table) {
-        return initial.getOrDefault(node, SizedStore.EMPTY).table(table);
+        return initialStores.getOrDefault(node, SizedStore.EMPTY).table(table);
     }
 
-    private SizedData original(NodeId replica, TableId table) {
-        return originals.computeIfAbsent(initialTable(replica, table), stored -> stored.dataDuring(WriteTimes.PAST));
+    private SizedData initialData(NodeId replica, TableId table) {
+        return initialDataCache.computeIfAbsent(
+                initialTable(replica, table), stored -> stored.dataDuring(WriteTimes.PAST));
     }
 
     /** Splits some ranges at the initial and the present tokens. */
@@ -145,9 +176,10 @@ final class ByteConservation {
         var parts = new ArrayList<TokenRange>();
         for (var range : coverage.ranges()) {
             var left = range.left();
-            for (var token : range.right().isMinimum()
-                    ? tokens.tailSet(left, false)
-                    : tokens.subSet(left, false, range.right(), false)) {
+            var innerTokens = range.right().isMinimum()
+                    ? splitTokens.tailSet(left, false)
+                    : splitTokens.subSet(left, false, range.right(), false);
+            for (var token : innerTokens) {
                 parts.add(new TokenRange(left, token));
                 left = token;
             }

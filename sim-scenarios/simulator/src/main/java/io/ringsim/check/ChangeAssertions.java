@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChangeAssertions implements RingObserver {
     /** A completed transfer, with the state of its operation's node when the streaming began. */
-    private record Streamed(Transfer transfer, RingKnowledge planned) {}
+    private record CompletedTransfer(Transfer transfer, RingKnowledge planned) {}
 
     /**
      * A change that has started.
@@ -48,28 +48,35 @@ final class ChangeAssertions implements RingObserver {
      * @param epoch the entry of its latest step
      * @param keyspaces the keyspaces that have existed since the start
      */
-    private record Change(NodePlacement placement, long epoch, Set<String> keyspaces, List<Streamed> streamed) {}
+    private record Change(
+            NodePlacement placement, long epoch, Set<String> keyspaces, List<CompletedTransfer> streamed) {}
+
+    /** A replica, and the node that changes the ring and has sent a barrier to that replica. */
+    private record BarrierPeers(NodeId replica, NodeId mover) {}
 
     private final RingInspector ring;
     private final boolean isStrict;
-    private final Map<NodeId, Change> pending = new TreeMap<>();
-    private final Map<NodeId, RingKnowledge> atLastStep = new TreeMap<>();
+    private final Map<NodeId, Change> pendingChanges = new TreeMap<>();
+    private final Map<NodeId, RingKnowledge> knowledgeAtLastStep = new TreeMap<>();
 
-    /** The latest epoch that the first node of each pair has confirmed to the second. */
-    private final Map<List<NodeId>, Long> confirmed = new HashMap<>();
+    /** The latest epoch that each replica has confirmed to each mover. */
+    private final Map<BarrierPeers, Long> confirmedEpochs = new HashMap<>();
 
     /** The generation of each node whose last operation was refused. */
-    private final Map<NodeId, Integer> refused = new TreeMap<>();
+    private final Map<NodeId, Integer> refusedGenerations = new TreeMap<>();
 
     /** The nodes with a failed operation, whose entry may be chosen at any later time. */
-    private final Set<NodeId> failed = new TreeSet<>();
+    private final Set<NodeId> nodesWithFailedOperation = new TreeSet<>();
 
     /** The epoch of the ring's topology from each time on. */
     private final NavigableMap<Duration, Long> epochs = new TreeMap<>();
 
     private @Nullable ClusterMetadata newest;
     private @Nullable RingView newestView;
+
+    /** The epoch of the latest entry that changed the version of the ring. */
     private long versionEpoch;
+
     private boolean hasForked;
 
     ChangeAssertions(RingInspector ring, boolean isStrict) {
@@ -79,12 +86,12 @@ final class ChangeAssertions implements RingObserver {
 
     /** Notes a response to a barrier. {@link LogAssertions} asserts that the replica has fsynced the epoch. */
     void onConfirmed(NodeId replica, NodeId mover, long epoch) {
-        confirmed.merge(List.of(replica, mover), epoch, Math::max);
+        confirmedEpochs.merge(new BarrierPeers(replica, mover), epoch, Math::max);
     }
 
     /** The network does not show the messages of a node to itself. */
     private boolean hasConfirmed(NodeId replica, NodeId mover, long epoch) {
-        return replica.equals(mover) || confirmed.getOrDefault(List.of(replica, mover), -1L) >= epoch;
+        return replica.equals(mover) || confirmedEpochs.getOrDefault(new BarrierPeers(replica, mover), -1L) >= epoch;
     }
 
     void onChosen(ClusterMetadata entry, RingView view) {
@@ -96,28 +103,39 @@ final class ChangeAssertions implements RingObserver {
         if (base == null || baseView == null || hasForked) {
             return;
         }
+
         epochs.put(ring.now(), entry.topology().epoch());
-        boolean isNewRing = entry.topology().version() != base.topology().version();
-        var names = entry.keyspaces().stream().map(Keyspace::name).toList();
-        for (var change : List.copyOf(pending.values())) {
-            var node = change.placement().node();
-            var next = entry.topology()
-                    .placementOf(node)
-                    .filter(placement ->
-                            placement.state().equals(change.placement().state()));
-            boolean switches = next.isPresent() && !next.get().equals(change.placement());
-            if (switches || (next.isEmpty() && isNewRing && !isRemoved(entry, node))) {
+        var keyspaces = entry.keyspaces().stream().map(Keyspace::name).toList();
+        for (var change : List.copyOf(pendingChanges.values())) {
+            advance(change, base, baseView, entry);
+            change.keyspaces().retainAll(keyspaces);
+        }
+        if (changesRing(base, entry)) {
+            versionEpoch = entry.epoch();
+        }
+        addStartedChanges(base, entry, keyspaces);
+    }
+
+    private static boolean changesRing(ClusterMetadata base, ClusterMetadata entry) {
+        return entry.topology().version() != base.topology().version();
+    }
+
+    /** Checks and records the step that an entry takes in a pending change, if it takes one. */
+    private void advance(Change change, ClusterMetadata base, RingView baseView, ClusterMetadata entry) {
+        var node = change.placement().node();
+        var next = entry.topology()
+                .placementOf(node)
+                .filter(placement -> placement.state().equals(change.placement().state()));
+        if (next.isEmpty()) {
+            boolean isFinished = changesRing(base, entry) && !isRemoved(entry, node);
+            if (isFinished) {
                 checkStep(change, base, baseView, entry);
             }
-            change.keyspaces().retainAll(names);
-            if (next.isEmpty()) {
-                pending.remove(node);
-            } else if (switches) {
-                pending.put(node, new Change(next.get(), entry.epoch(), change.keyspaces(), change.streamed()));
-            }
+            pendingChanges.remove(node);
+        } else if (!next.get().equals(change.placement())) {
+            checkStep(change, base, baseView, entry);
+            pendingChanges.put(node, new Change(next.get(), entry.epoch(), change.keyspaces(), change.streamed()));
         }
-        versionEpoch = isNewRing ? entry.epoch() : versionEpoch;
-        addStartedChanges(base, entry, names);
     }
 
     private void addStartedChanges(ClusterMetadata base, ClusterMetadata entry, List<String> keyspaces) {
@@ -125,13 +143,14 @@ final class ChangeAssertions implements RingObserver {
             var node = started.node();
             boolean isOwnChange = started.status() != Status.NORMAL && started.status() != Status.REMOVING;
             if (isOwnChange
-                    && !pending.containsKey(node)
+                    && !pendingChanges.containsKey(node)
                     && !base.topology().placements().contains(started)) {
-                pending.put(node, new Change(started, entry.epoch(), new TreeSet<>(keyspaces), new ArrayList<>()));
-                boolean wasRefused =
-                        refused.getOrDefault(node, -1) == started.state().generation();
+                pendingChanges.put(
+                        node, new Change(started, entry.epoch(), new TreeSet<>(keyspaces), new ArrayList<>()));
+                boolean wasRefused = refusedGenerations.getOrDefault(node, -1)
+                        == started.state().generation();
                 Assertion.REFUSED_CHANGE_NOT_IN_LOG.check(
-                        !wasRefused || failed.contains(node), "%s in %s", node, entry);
+                        !wasRefused || nodesWithFailedOperation.contains(node), "%s in %s", node, entry);
             }
         }
     }
@@ -147,7 +166,8 @@ final class ChangeAssertions implements RingObserver {
     private void checkStep(Change change, ClusterMetadata base, RingView view, ClusterMetadata entry) {
         var node = change.placement().node();
         var status = change.placement().status();
-        if (status != Status.LEAVING && !(isStrict && (status == Status.BOOT || status == Status.MOVING))) {
+        boolean isStrictMovement = isStrict && (status == Status.BOOT || status == Status.MOVING);
+        if (status != Status.LEAVING && !isStrictMovement) {
             return;
         }
         long epoch = Math.max(change.epoch(), versionEpoch);
@@ -155,14 +175,8 @@ final class ChangeAssertions implements RingObserver {
             if (!change.keyspaces().contains(keyspace.name())) {
                 continue;
             }
-            for (var moved : ReplicaChange.between(view.ring(), after(view, node), keyspace.replication())) {
-                var unaware = moved.before().stream()
-                        .filter(old -> !hasConfirmed(old, node, epoch))
-                        .toList();
-                boolean isFenced =
-                        2 * unaware.size() <= moved.before().size() || Collections.disjoint(unaware, moved.losing());
-                Assertion.OLD_REPLICAS_CONFIRM.check(
-                        isFenced, "%s had not confirmed epoch %s before %s", unaware, epoch, entry);
+            for (var moved : ReplicaChange.between(view.ring(), ringAfterChange(view, node), keyspace.replication())) {
+                checkConfirmations(moved, node, epoch, entry);
                 for (var gaining : moved.gaining()) {
                     boolean isStreamed = moved.before().isEmpty() || hasStreamed(change, keyspace, moved, gaining);
                     Assertion.GAINED_RANGES_ARE_STREAMED.check(
@@ -172,7 +186,17 @@ final class ChangeAssertions implements RingObserver {
         }
     }
 
-    private static TokenRing after(RingView view, NodeId node) {
+    /** The old replicas that have not confirmed must be no majority, or must all keep the range. */
+    private void checkConfirmations(ReplicaChange moved, NodeId mover, long epoch, ClusterMetadata entry) {
+        var unaware = moved.before().stream()
+                .filter(replica -> !hasConfirmed(replica, mover, epoch))
+                .toList();
+        boolean isFenced = 2 * unaware.size() <= moved.before().size() || Collections.disjoint(unaware, moved.losing());
+        Assertion.OLD_REPLICAS_CONFIRM.check(
+                isFenced, "%s had not confirmed epoch %s before %s", unaware, epoch, entry);
+    }
+
+    private static TokenRing ringAfterChange(RingView view, NodeId node) {
         return view.futureRings().getOrDefault(node, view.ring());
     }
 
@@ -187,7 +211,8 @@ final class ChangeAssertions implements RingObserver {
                 if (streamed.planned().keyspaces().contains(keyspace)
                         && keyspace.replication().replicas(view.ring(), end).containsAll(moved.before())
                         && keyspace.replication()
-                                .replicas(after(view, change.placement().node()), end)
+                                .replicas(
+                                        ringAfterChange(view, change.placement().node()), end)
                                 .containsAll(moved.after())) {
                     received.add(transfer.range());
                 }
@@ -208,13 +233,13 @@ final class ChangeAssertions implements RingObserver {
         var node = progress.node();
         var change = progress.request().statuses().isEmpty()
                 ? null
-                : pending.get(progress.request().node());
+                : pendingChanges.get(progress.request().node());
         if (hasForked) {
             return;
         }
         if (progress.event() instanceof Operation.Step) {
-            refused.remove(node);
-            atLastStep.put(node, state.knowledge());
+            refusedGenerations.remove(node);
+            knowledgeAtLastStep.put(node, state.knowledge());
         } else if (progress.event() instanceof Operation.Ended ended) {
             onEnded(progress.request(), ended.outcome(), state);
         } else if (progress.event() instanceof Operation.Streaming streaming && change != null) {
@@ -224,8 +249,10 @@ final class ChangeAssertions implements RingObserver {
                 Assertion.BOTH_ENDS_CONFIRM.check(
                         areAware, "%s streams before epoch %s", session.peer(), change.epoch());
             } else if (streaming.event() instanceof RangeStreamer.SessionEnded session) {
-                var planned = atLastStep.getOrDefault(node, state.knowledge());
-                session.result().done().forEach(transfer -> change.streamed().add(new Streamed(transfer, planned)));
+                var planned = knowledgeAtLastStep.getOrDefault(node, state.knowledge());
+                session.result()
+                        .done()
+                        .forEach(transfer -> change.streamed().add(new CompletedTransfer(transfer, planned)));
             }
         }
     }
@@ -238,23 +265,29 @@ final class ChangeAssertions implements RingObserver {
             Assertion.DECOMMISSION_LEAVES_NO_HINTS.check(hints == 0, "%s has %s hints", node, hints);
         }
         if (outcome instanceof Operation.Refused) {
-            refused.put(node, state.record().generation());
+            refusedGenerations.put(node, state.record().generation());
         } else if (outcome instanceof Operation.Failed) {
-            failed.add(node);
+            nodesWithFailedOperation.add(node);
         } else if (request instanceof Cleanup) {
             var chosen = ring.node(node).operation().map(cleanup -> epochs.lowerEntry(cleanup.started()));
             long epoch = chosen.map(Map.Entry::getValue).orElse(0L);
             Assertion.CLEANUP_FOLLOWS_CONFIRMATION.check(
                     knowledge.topologyEpoch() >= epoch, "%s lacks epoch %s", node, epoch);
-        } else if (!request.statuses().isEmpty()
-                && !(request instanceof Drain)
-                && newest != null
-                && newestView != null) {
-            boolean isIn = newestView.ring().isMember(request.node()) && !pending.containsKey(request.node());
-            boolean isOut = !newestView.knows(request.node())
-                    || newest.topology().departureOf(request.node(), -1).isPresent();
-            boolean leaves = request.statuses().stream().anyMatch(Status::hasLeft);
-            Assertion.COMPLETED_CHANGE_IN_LOG.check(leaves ? isOut : isIn, "%s is not in %s", request, newest);
+        } else if (!request.statuses().isEmpty() && !(request instanceof Drain)) {
+            checkChangeIsInLog(request);
         }
+    }
+
+    private void checkChangeIsInLog(Request request) {
+        if (newest == null || newestView == null) {
+            return;
+        }
+        var node = request.node();
+        boolean isInRing = newestView.ring().isMember(node) && !pendingChanges.containsKey(node);
+        boolean hasDeparted = !newestView.knows(node)
+                || newest.topology().departureOf(node, -1).isPresent();
+        boolean isDeparture = request.statuses().stream().anyMatch(Status::hasLeft);
+        Assertion.COMPLETED_CHANGE_IN_LOG.check(
+                isDeparture ? hasDeparted : isInRing, "%s is not in %s", request, newest);
     }
 }

@@ -81,7 +81,7 @@ public record DataLocator(RingInspector ring, TokenRing members, ReplicationStra
         return DiskContents.missing(ring.node(node).disk(), table, owned).map(finding -> {
             var token = finding.key()
                     .map(Key::token)
-                    .orElseGet(() -> widest(finding).get(0).right());
+                    .orElseGet(() -> rangesWidestFirst(finding).get(0).right());
             return Violation.of(ViolationKind.RANGE_MISSING, describe(node, finding), node)
                     .at(of(finding).sentBy(sources(token, node), node));
         });
@@ -100,22 +100,24 @@ public record DataLocator(RingInspector ring, TokenRing members, ReplicationStra
     }
 
     private DataLocation of(DataLocation.Finding finding) {
-        return finding.key().map(this::of).orElseGet(() -> of(widest(finding).get(0)));
+        return finding.key()
+                .map(this::of)
+                .orElseGet(() -> of(rangesWidestFirst(finding).get(0)));
     }
 
     private String describe(NodeId node, DataLocation.Finding finding) {
         if (finding.key().isPresent()) {
             return node + " " + finding.text();
         }
-        var ranges = widest(finding);
-        String shown =
+        var ranges = rangesWidestFirst(finding);
+        String listedRanges =
                 ranges.stream().limit(RANGES_SHOWN).map(TokenRange::toString).collect(Collectors.joining(", "));
         return node + " " + finding.text() + " (about " + Amounts.bytes(bytesIn(Coverage.of(ranges))) + " in "
-                + Amounts.count(ranges.size(), "range") + ": " + shown
+                + Amounts.count(ranges.size(), "range") + ": " + listedRanges
                 + (ranges.size() > RANGES_SHOWN ? " and " + (ranges.size() - RANGES_SHOWN) + " more)" : ")");
     }
 
-    private static List<TokenRange> widest(DataLocation.Finding finding) {
+    private static List<TokenRange> rangesWidestFirst(DataLocation.Finding finding) {
         return finding.ranges().stream()
                 .sorted(Comparator.comparing((TokenRange range) ->
                                 Coverage.of(List.of(range)).width())

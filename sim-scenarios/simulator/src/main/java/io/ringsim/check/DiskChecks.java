@@ -17,7 +17,7 @@ import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.storage.Coverage;
 import io.ringsim.verdict.Check;
-import io.ringsim.verdict.DataLocation;
+import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
 import java.time.Duration;
@@ -43,34 +43,41 @@ public record DiskChecks(RingInspector ring, RunLog log, InvariantChecks invaria
                 .max(Duration::compareTo);
         var cleaned = new LinkedHashMap<NodeInspector, Optional<Exemption>>();
         var lastRequest = history.lastRequest();
-        var tally = new CheckTally();
         for (var node : ring.nodes()) {
             var start = lastCleanup(node.id());
-            if (start.isEmpty()
-                    || node.mode() != Mode.NORMAL
-                    || !node.isPresent()
-                    || lastMove.filter(end -> end.compareTo(start.get()) >= 0).isPresent()) {
+            boolean isMember = node.mode() == Mode.NORMAL && node.isPresent();
+            if (start.isEmpty() || !isMember) {
                 continue;
             }
-            var exemption =
-                    lastMove.flatMap(end -> rules().earlyCleanup(start.get(), lastRequest, end, faultFreeSince));
-            cleaned.put(node, exemption);
+            boolean hasMovedSince =
+                    lastMove.filter(end -> end.compareTo(start.get()) >= 0).isPresent();
+            if (!hasMovedSince) {
+                cleaned.put(
+                        node,
+                        lastMove.flatMap(end -> rules().earlyCleanup(start.get(), lastRequest, end, faultFreeSince)));
+            }
         }
-        if (!cleaned.isEmpty()) {
-            RingInvariants.members(ring).stream()
-                    .filter(state -> state.mode() == Mode.NORMAL)
-                    .findFirst()
-                    .ifPresentOrElse(
-                            reference -> reference
-                                    .keyspaces()
-                                    .forEach(keyspace -> checkCleanups(cleaned, keyspace, reference, tally)),
-                            () -> tally.add(RingInvariants.noRunningMember()));
-        }
-        invariants.report(Check.ONLY_REPLICAS_HOLD_DATA, tally.result());
+        invariants.report(Check.ONLY_REPLICAS_HOLD_DATA, checkCleanedNodes(cleaned));
     }
 
-    /** No client writes size-only tables or the initial rows, so the exemption of a node does not apply to them. */
-    private void checkCleanups(
+    private CheckResult checkCleanedNodes(Map<NodeInspector, Optional<Exemption>> cleaned) {
+        var tally = new CheckTally();
+        if (cleaned.isEmpty()) {
+            return tally.result();
+        }
+        var reference = RingInvariants.members(ring).stream()
+                .filter(state -> state.mode() == Mode.NORMAL)
+                .findFirst();
+        if (reference.isEmpty()) {
+            return RingInvariants.noRunningMember();
+        }
+        for (var keyspace : reference.get().keyspaces()) {
+            checkKeyspace(cleaned, keyspace, reference.get(), tally);
+        }
+        return tally.result();
+    }
+
+    private void checkKeyspace(
             Map<NodeInspector, Optional<Exemption>> cleaned,
             Keyspace keyspace,
             Node.State reference,
@@ -84,21 +91,29 @@ public record DiskChecks(RingInspector ring, RunLog log, InvariantChecks invaria
         for (var table : tables) {
             var locator = new DataLocator(ring, reference.ring(), keyspace.replication(), table);
             cleaned.forEach((node, exemption) -> {
-                if (node.disk().damage().isPresent()) {
-                    tally.skip(node + " has a corrupt table");
-                    return;
-                }
                 var owned = Coverage.of(ranges.getOrDefault(node.id(), List.of()));
-                var initial = node.disk() instanceof RowsNodeDisk rows
-                        ? rows.initialRows(table).map(TableRows::keys).orElse(List.of())
-                        : List.<Key>of();
-                tally.examined(1);
-                locator.foreign(node.id(), owned, key -> true)
-                        .ifPresent(violation -> locator.foreign(
-                                        node.id(), owned, key -> Collections.binarySearch(initial, key) >= 0)
-                                .ifPresentOrElse(tally::violation, () -> tally.add(violation, exemption)));
+                tally.add(checkTable(locator, node, owned, exemption));
             });
         }
+    }
+
+    /** No client writes size-only tables or the initial rows, so the exemption of a node does not apply to them. */
+    private static CheckResult checkTable(
+            DataLocator locator, NodeInspector node, Coverage owned, Optional<Exemption> exemption) {
+        if (node.disk().damage().isPresent()) {
+            return CheckResult.skipped(node + " has a corrupt table");
+        }
+        var initialKeys = node.disk() instanceof RowsNodeDisk rows
+                ? rows.initialRows(locator.table()).map(TableRows::keys).orElse(List.of())
+                : List.<Key>of();
+
+        var tally = new CheckTally().examined(1);
+        var anyData = locator.foreign(node.id(), owned, key -> true);
+        if (anyData.isPresent()) {
+            var initialData = locator.foreign(node.id(), owned, key -> Collections.binarySearch(initialKeys, key) >= 0);
+            initialData.ifPresentOrElse(tally::violation, () -> tally.add(anyData.get(), exemption));
+        }
+        return tally.result();
     }
 
     private DiskRules rules() {
@@ -146,19 +161,22 @@ public record DiskChecks(RingInspector ring, RunLog log, InvariantChecks invaria
         for (var keyspace : state.schema().keyspaces()) {
             for (var table : state.schema().tables(keyspace.keyspace().name())) {
                 if (!table.indexes().isEmpty()) {
-                    var id = table.metadata().id();
-                    var tally = new CheckTally().examined(1);
-                    DiskContents.unindexed(node.disk(), id, ring.design().partitioner())
-                            .ifPresent(gap -> {
-                                var key = gap.key().orElseThrow();
-                                var replicas = keyspace.keyspace().replication().replicas(members, key.token());
-                                tally.violation(Violation.of(
-                                                ViolationKind.INDEX_INCOMPLETE, node.id() + " " + gap.text(), node.id())
-                                        .at(DataLocation.of(id, key, members, replicas)));
-                            });
-                    invariants.reportAlways(Check.INDEXES_ARE_COMPLETE, tally.result());
+                    var locator = new DataLocator(
+                            ring,
+                            members,
+                            keyspace.keyspace().replication(),
+                            table.metadata().id());
+                    invariants.reportAlways(Check.INDEXES_ARE_COMPLETE, checkTableIndexes(node, locator));
                 }
             }
         }
+    }
+
+    private CheckResult checkTableIndexes(NodeInspector node, DataLocator locator) {
+        var violation = DiskContents.unindexed(
+                        node.disk(), locator.table(), ring.design().partitioner())
+                .map(gap -> Violation.of(ViolationKind.INDEX_INCOMPLETE, node.id() + " " + gap.text(), node.id())
+                        .at(locator.of(gap.key().orElseThrow())));
+        return CheckResult.of(1, violation.stream().toList());
     }
 }

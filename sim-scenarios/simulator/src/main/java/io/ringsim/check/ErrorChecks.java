@@ -24,13 +24,17 @@ public final class ErrorChecks {
      */
     public static CheckResult noActorThrows(RingInspector ring) {
         var violations = ring.actorFailures().stream()
-                .filter(failure -> Stream.iterate(failure.cause(), Objects::nonNull, Throwable::getCause)
-                        .noneMatch(cause ->
-                                cause instanceof StoreNotOpenedException || cause instanceof AssertionFailedException))
+                .filter(failure -> !isHandledElsewhere(failure.cause()))
                 .map(failure -> thrown(failure.cause()))
                 .distinct()
                 .toList();
         return CheckResult.of(ring.trace().events(), violations);
+    }
+
+    private static boolean isHandledElsewhere(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(
+                        cause -> cause instanceof StoreNotOpenedException || cause instanceof AssertionFailedException);
     }
 
     /** Returns the violation of an exception. The message of a plug-in's exception also names the plug-in. */

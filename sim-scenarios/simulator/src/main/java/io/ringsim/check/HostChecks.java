@@ -39,7 +39,7 @@ public final class HostChecks implements RingObserver {
     private static final Duration JOIN_TIME = Duration.ofSeconds(10);
 
     /** The impacts that can make running hosts unreachable. */
-    private static final Set<Impact> SEPARATING = EnumSet.of(
+    private static final Set<Impact> SEPARATING_IMPACTS = EnumSet.of(
             Impact.DOWN,
             Impact.PAUSED,
             Impact.PARTITION,
@@ -81,71 +81,68 @@ public final class HostChecks implements RingObserver {
     }
 
     private void checkIdentity(NodeInspector node) {
-        node.host().flatMap(SimulatedHost::ringIdentity).ifPresent(identity -> {
-            if (identities.putIfAbsent(identity, node.id()) == null && identities.size() > 1) {
-                invariants.reportAlways(
-                        Check.HOSTS_FORM_ONE_RING,
-                        CheckResult.of(
-                                0,
-                                List.of(Violation.of(
-                                        ViolationKind.SECOND_RING,
-                                        node + " belongs to a second ring; the identities are " + identities,
-                                        node.id()))));
-            }
-        });
+        var identity = node.host().flatMap(SimulatedHost::ringIdentity);
+        if (identity.isEmpty() || identities.containsKey(identity.get())) {
+            return;
+        }
+        identities.put(identity.get(), node.id());
+        if (identities.size() > 1) {
+            var message = node + " belongs to a second ring; the identities are " + identities;
+            var violation = Violation.of(ViolationKind.SECOND_RING, message, node.id());
+            invariants.reportAlways(Check.HOSTS_FORM_ONE_RING, CheckResult.of(0, List.of(violation)));
+        }
     }
 
     /** A DROP or TRUNCATE fails on a full disk if a node cannot store its vote, the chosen entry, or its tables. */
     @Override
     public void onMetadata(Duration now, NodeId id, MetadataStep step, SavedMetadata state) {
         var node = ring.node(id);
-        if ((step == MetadataStep.SAVED || step == MetadataStep.FAILED)
-                && node.isRunning()
-                && node.host().filter(host -> host.hasFullDisk(id)).isPresent()) {
-            invariants.report(
-                    Check.FULL_DISKS_STORE_METADATA,
-                    CheckResult.of(
-                            1,
-                            step == MetadataStep.SAVED
-                                    ? List.of()
-                                    : List.of(Violation.of(
-                                                    ViolationKind.METADATA_NOT_STORED,
-                                                    id + " could not store the metadata of epoch " + state.epoch()
-                                                            + " on its full disk",
-                                                    id)
-                                            .withEpochs(state.epoch()))));
+        boolean isWrite = step == MetadataStep.SAVED || step == MetadataStep.FAILED;
+        if (!isWrite || !isRunningOnFullDisk(node)) {
+            return;
         }
+        var tally = new CheckTally().examined(1);
+        if (step == MetadataStep.FAILED) {
+            var message = id + " could not store the metadata of epoch " + state.epoch() + " on its full disk";
+            tally.violation(
+                    Violation.of(ViolationKind.METADATA_NOT_STORED, message, id).withEpochs(state.epoch()));
+        }
+        invariants.report(Check.FULL_DISKS_STORE_METADATA, tally.result());
+    }
+
+    private static boolean isRunningOnFullDisk(NodeInspector node) {
+        return node.isRunning()
+                && node.host().filter(host -> host.hasFullDisk(node.id())).isPresent();
     }
 
     @Override
     public void onProcessExit(Duration now, NodeInspector node, String reason) {
+        if (!ring.hasHosts() || node.mode() == Mode.STARTING) {
+            return;
+        }
+        var tally = new CheckTally().examined(1);
+        if (!hasCauseToExit(node, now)) {
+            var message = "the host of " + node + " " + reason + " at " + Amounts.timestamp(now) + ", without a cause";
+            tally.violation(Violation.of(ViolationKind.HOST_EXITED, message, node.id()));
+        }
+        invariants.report(Check.HEALTHY_NODES_ARE_KEPT, tally.result());
+    }
+
+    private boolean hasCauseToExit(NodeInspector node, Duration now) {
         var since = now.minus(AFTERMATH);
         boolean mustRejoin =
                 mayHaveTwoClusters() || node.sharingProcess().stream().allMatch(this::mayBeOutsideRing);
-        boolean hasCause = !scenario.model().isLossless()
+        return !scenario.model().isLossless()
                 || log.faults().any(fault -> mayEndHosts(fault, mustRejoin, since, now))
                 || ring.operations().stream()
                         .anyMatch(operation -> operation.isRestart()
                                 && operation.ended().orElse(now).compareTo(since) >= 0);
-        if (ring.hasHosts() && node.mode() != Mode.STARTING) {
-            invariants.report(
-                    Check.HEALTHY_NODES_ARE_KEPT,
-                    CheckResult.of(
-                            1,
-                            hasCause
-                                    ? List.of()
-                                    : List.of(Violation.of(
-                                            ViolationKind.HOST_EXITED,
-                                            "the host of " + node + " " + reason + " at " + Amounts.timestamp(now)
-                                                    + ", without a cause",
-                                            node.id()))));
-        }
     }
 
     /** Returns whether a host has started while it may have been unable to reach the others. */
     private boolean mayHaveTwoClusters() {
         return log.faults().all().stream()
-                .filter(fault -> SEPARATING.contains(fault.impact()))
+                .filter(fault -> SEPARATING_IMPACTS.contains(fault.impact()))
                 .anyMatch(
                         fault -> !startups.subSet(fault.started(), fault.ended().plus(JOIN_TIME))
                                 .isEmpty());
@@ -171,7 +168,7 @@ public final class HostChecks implements RingObserver {
                 fault.started().compareTo(since) >= 0
                         || (isRecent && fault.ended().compareTo(now) < 0);
             case DISK -> isRecent;
-            default -> isRecent && mustRejoin && SEPARATING.contains(fault.impact());
+            default -> isRecent && mustRejoin && SEPARATING_IMPACTS.contains(fault.impact());
         };
     }
 
@@ -181,65 +178,81 @@ public final class HostChecks implements RingObserver {
      * @param isFaultFree whether no fault is active
      */
     public void finish(boolean isFaultFree) {
+        checkDirectories();
+
+        var hosts = firstNodeOfEachHost();
+        if (!hosts.isEmpty()) {
+            checkSingleRing(hosts);
+            checkReadiness(hosts, isFaultFree);
+        }
+    }
+
+    private void checkDirectories() {
         ring.nodes().stream()
                 .flatMap(node -> node.host().stream())
                 .distinct()
                 .flatMap(host -> host.wrongDirectoryStarts().stream())
                 .forEach(start -> invariants.reportAlways(Check.DIRECTORIES_ARE_CHECKED, checkRefusal(start)));
-        var hosts = ring.nodes().stream()
-                .filter(node -> ring.hasHosts()
-                        && node.isPresent()
-                        && node.starts() > 0
-                        && node.sharingProcess().get(0).equals(node))
-                .toList();
-        if (hosts.isEmpty()) {
-            return;
+    }
+
+    /** Returns one node for each host that is present and has started at least once. */
+    private List<? extends NodeInspector> firstNodeOfEachHost() {
+        if (!ring.hasHosts()) {
+            return List.of();
         }
+        return ring.nodes().stream()
+                .filter(node -> node.isPresent() && node.starts() > 0)
+                .filter(node -> node.sharingProcess().get(0).equals(node))
+                .toList();
+    }
+
+    private void checkSingleRing(List<? extends NodeInspector> hosts) {
         hosts.forEach(this::checkIdentity);
-        invariants.report(
-                Check.HOSTS_FORM_ONE_RING,
-                CheckResult.of(
-                        hosts.size(),
-                        hosts.stream()
-                                .filter(node -> !ring.hasLostDisk(node.id()))
-                                .flatMap(node -> node
-                                        .host()
-                                        .flatMap(SimulatedHost::refusal)
-                                        .map(reason -> Violation.of(
-                                                ViolationKind.HOST_EXITED,
-                                                "the host of " + node + " exits: " + reason,
-                                                node.id()))
-                                        .stream())
-                                .toList()));
+
+        var tally = new CheckTally().examined(hosts.size());
+        for (var node : hosts) {
+            if (!ring.hasLostDisk(node.id())) {
+                node.host()
+                        .flatMap(SimulatedHost::refusal)
+                        .map(reason -> hostViolation(ViolationKind.HOST_EXITED, node, "exits: " + reason))
+                        .ifPresent(tally::violation);
+            }
+        }
+        invariants.report(Check.HOSTS_FORM_ONE_RING, tally.result());
+    }
+
+    private void checkReadiness(List<? extends NodeInspector> hosts, boolean isFaultFree) {
         // A join that a step has requested has its own outcome.
         var members = hosts.stream()
-                .filter(node -> node.ownsTokens()
-                        || scenario.bootstraps().stream()
-                                .noneMatch(join -> join.node().equals(node.id())))
+                .filter(node -> node.ownsTokens() || !hasJoinStep(node))
                 .toList();
-        if (!isFaultFree
-                || log.faults().any(fault -> fault.impact() == Impact.FILES)
-                || members.stream()
-                        .anyMatch(node -> (!node.isRunning() && !node.startsAgain())
-                                || node.mode().hasLeft()
-                                || ring.hasLostDisk(node.id()))) {
+        boolean hasFault = !isFaultFree || log.faults().any(fault -> fault.impact() == Impact.FILES);
+        if (hasFault || members.stream().anyMatch(this::isOutOfService)) {
             invariants.skip(Check.HOSTS_ARE_READY, "a member is down or has a fault at the end");
             return;
         }
-        invariants.report(
-                Check.HOSTS_ARE_READY,
-                CheckResult.of(
-                        members.size(),
-                        members.stream()
-                                .flatMap(node -> node
-                                        .host()
-                                        .flatMap(SimulatedHost::notReadyReason)
-                                        .map(reason -> Violation.of(
-                                                ViolationKind.HOST_NOT_READY,
-                                                "the host of " + node + " is not ready: " + reason,
-                                                node.id()))
-                                        .stream())
-                                .toList()));
+
+        var tally = new CheckTally().examined(members.size());
+        for (var node : members) {
+            node.host()
+                    .flatMap(SimulatedHost::notReadyReason)
+                    .map(reason -> hostViolation(ViolationKind.HOST_NOT_READY, node, "is not ready: " + reason))
+                    .ifPresent(tally::violation);
+        }
+        invariants.report(Check.HOSTS_ARE_READY, tally.result());
+    }
+
+    private boolean hasJoinStep(NodeInspector node) {
+        return scenario.bootstraps().stream().anyMatch(join -> join.node().equals(node.id()));
+    }
+
+    private boolean isOutOfService(NodeInspector node) {
+        boolean staysDown = !node.isRunning() && !node.startsAgain();
+        return staysDown || node.mode().hasLeft() || ring.hasLostDisk(node.id());
+    }
+
+    private static Violation hostViolation(ViolationKind kind, NodeInspector node, String problem) {
+        return Violation.of(kind, "the host of " + node + " " + problem, node.id());
     }
 
     private static CheckResult checkRefusal(WrongDirectories.Start start) {

@@ -29,7 +29,7 @@ public final class InvariantChecks {
     private final Scenario scenario;
     private final Map<Check, CheckTally> tallies = new EnumMap<>(Check.class);
     private final Map<Check, Long> evaluations = new EnumMap<>(Check.class);
-    private final Map<CustomInvariant, Invariant> custom = new LinkedHashMap<>();
+    private final Map<CustomInvariant, Invariant> customInvariants = new LinkedHashMap<>();
     private final Map<String, CheckTally> customTallies = new LinkedHashMap<>();
     private Optional<Violation> firstViolation = Optional.empty();
     private Optional<String> failedFirst = Optional.empty();
@@ -81,16 +81,18 @@ public final class InvariantChecks {
     /** Evaluates a custom invariant, unless it has already failed. A violation fails the run, which continues. */
     public void check(CustomInvariant entry, SimulatedRing readOnly) {
         var tally = customTallies.computeIfAbsent(entry.name(), any -> new CheckTally());
-        if (tally.result().violations().isEmpty()) {
-            var result = CheckResult.of(
-                    1,
-                    custom.computeIfAbsent(entry, any -> entry.plugin().get()).violations(readOnly).stream()
-                            .map(message -> Violation.of(ViolationKind.CUSTOM_INVARIANT, message)
-                                    .withSubject(entry.name()))
-                            .toList());
-            tally.add(result);
-            logViolations(ring.now(), entry.name(), result);
+        if (!tally.result().violations().isEmpty()) {
+            return;
         }
+        Invariant invariant =
+                customInvariants.computeIfAbsent(entry, any -> entry.plugin().get());
+        var violations = invariant.violations(readOnly).stream()
+                .map(message ->
+                        Violation.of(ViolationKind.CUSTOM_INVARIANT, message).withSubject(entry.name()))
+                .toList();
+        var result = CheckResult.of(1, violations);
+        tally.add(result);
+        logViolations(ring.now(), entry.name(), result);
     }
 
     private void logViolations(Duration at, String title, CheckResult result) {

@@ -32,16 +32,16 @@ public record LastCopies(RunHistory history) {
     public CheckResult check(Supplier<List<AcknowledgedWrite>> liveWrites) {
         var ring = history.ring();
         var tally = new CheckTally();
-        boolean applies = ring.storesRows()
+        boolean mayHaveLostCopies = ring.storesRows()
                 && ring.settings().operations().topologyProtocol() == TopologyProtocol.LOG
                 && history.operations().stream()
                         .anyMatch(operation -> operation.dead().isPresent() || operation.has(Effect.SKIPS_STREAMING));
-        if (applies) {
+        if (mayHaveLostCopies) {
             history.rings().watch();
             for (var write : Stream.concat(initialRows().stream(), liveWrites.get().stream())
                     .toList()) {
                 tally.examined(1);
-                check(write).ifPresent(tally::violation);
+                findLostCopy(write).ifPresent(tally::violation);
             }
         }
         return tally.result();
@@ -72,7 +72,7 @@ public record LastCopies(RunHistory history) {
         return writes;
     }
 
-    private Optional<Violation> check(AcknowledgedWrite write) {
+    private Optional<Violation> findLostCopy(AcknowledgedWrite write) {
         // A quorum of one or two replicas is all of them.
         boolean needsAll = write.acknowledgedBy().isEmpty()
                 && write.isOnQuorum()
@@ -91,11 +91,13 @@ public record LastCopies(RunHistory history) {
                 && history.rings().replicasSince(write.began(), partition).stream()
                         .flatMap(List::stream)
                         .allMatch(other -> other.equals(node) || isEvicted(other));
+        if (isKept && !isOnlySurvivor) {
+            return Optional.empty();
+        }
+
         var message = node + (isKept ? " does not serve" : " has deleted") + " its copy of key "
                 + DataLocation.name(partition.key()) + " of " + partition.table() + ", which no other replica has";
-        return isKept && !isOnlySurvivor
-                ? Optional.empty()
-                : Optional.of(Violation.of(ViolationKind.LAST_COPY_LOST, message, node));
+        return Optional.of(Violation.of(ViolationKind.LAST_COPY_LOST, message, node));
     }
 
     /** Returns whether neither a fault nor the operator has taken a write from a member. */

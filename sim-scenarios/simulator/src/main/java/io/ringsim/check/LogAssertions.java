@@ -32,7 +32,7 @@ public final class LogAssertions implements RingObserver, NetworkObserver {
 
     private final RingInspector ring;
     private final ChangeAssertions changes;
-    private final Map<Link, Chosen> chosen = new TreeMap<>();
+    private final Map<Link, Chosen> chosenEntries = new TreeMap<>();
     private final Map<NodeId, SavedMetadata> onDisk = new TreeMap<>();
 
     /** The nodes that have fsynced their acceptance of each entry as voters. */
@@ -68,7 +68,7 @@ public final class LogAssertions implements RingObserver, NetworkObserver {
             return;
         }
         var link = entry.history().newest();
-        if (!chosen.containsKey(link)) {
+        if (!chosenEntries.containsKey(link)) {
             var partitioner = ring.design().partitioner();
             onChosen(new Chosen(entry, entry.topology().view(RingView.empty(partitioner))));
         }
@@ -91,9 +91,10 @@ public final class LogAssertions implements RingObserver, NetworkObserver {
 
     private void onChosen(Chosen next) {
         var history = next.entry().history();
-        chosen.put(history.newest(), next);
+        chosenEntries.put(history.newest(), next);
         boolean isVoted = !history.incarnation().equals(history.newest());
-        var base = isVoted ? chosen.get(history.links().get(history.links().size() - 2)) : null;
+        var base =
+                isVoted ? chosenEntries.get(history.links().get(history.links().size() - 2)) : null;
         if (base != null) {
             var accepted = acceptors.getOrDefault(history.newest(), new TreeSet<>());
             boolean isMajority = 2 * accepted.size() > base.entry().voters().size();
@@ -120,26 +121,29 @@ public final class LogAssertions implements RingObserver, NetworkObserver {
                     applied,
                     saved.epoch());
         } else if (message instanceof MetadataMessage.Reached reached) {
-            Assertion.BARRIER_WAITS_FOR_FSYNC.check(
-                    reached.epoch() <= saved.epoch(),
-                    "%s sends %s with epoch %s on disk",
-                    from,
-                    reached,
-                    saved.epoch());
-            Assertion.SET_ASIDE_PRECEDES_CONFIRMATION.check(
-                    reached.isBusy() || saved.suspended().isEmpty(), "%s still has %s", from, saved.suspended());
-            if (!reached.isBusy()) {
-                changes.onConfirmed(from, to, reached.epoch());
-            }
-            stateOf(from).filter(state -> !state.mode().hasLeft()).ifPresent(own -> checkView(own, reached.epoch()));
+            onBarrierResponse(from, to, reached, saved);
         } else if (message instanceof StorageMessage storage && needsEpoch(storage)) {
-            long stamp = storage instanceof StorageMessage.Stamped stamped ? stamped.epoch() : 0;
-            long senderEpoch = stateOf(from)
-                    .map(state -> state.knowledge().topologyEpoch())
-                    .orElse(0L);
-            Assertion.MESSAGES_CARRY_EPOCH.check(
-                    stamp >= senderEpoch, "%s of %s has epoch %s, not %s", storage.kind(), from, stamp, senderEpoch);
+            checkEpochStamp(from, storage);
         }
+    }
+
+    private void onBarrierResponse(NodeId from, NodeId to, MetadataMessage.Reached reached, SavedMetadata saved) {
+        Assertion.BARRIER_WAITS_FOR_FSYNC.check(
+                reached.epoch() <= saved.epoch(), "%s sends %s with epoch %s on disk", from, reached, saved.epoch());
+        Assertion.SET_ASIDE_PRECEDES_CONFIRMATION.check(
+                reached.isBusy() || saved.suspended().isEmpty(), "%s still has %s", from, saved.suspended());
+        if (!reached.isBusy()) {
+            changes.onConfirmed(from, to, reached.epoch());
+        }
+        stateOf(from).filter(state -> !state.mode().hasLeft()).ifPresent(state -> checkView(state, reached.epoch()));
+    }
+
+    private void checkEpochStamp(NodeId from, StorageMessage message) {
+        long stamp = message instanceof StorageMessage.Stamped stamped ? stamped.epoch() : 0;
+        long senderEpoch =
+                stateOf(from).map(state -> state.knowledge().topologyEpoch()).orElse(0L);
+        Assertion.MESSAGES_CARRY_EPOCH.check(
+                stamp >= senderEpoch, "%s of %s has epoch %s, not %s", message.kind(), from, stamp, senderEpoch);
     }
 
     /** The transfer of hints, and traces, depend on no ring. */
@@ -155,7 +159,7 @@ public final class LogAssertions implements RingObserver, NetworkObserver {
         boolean isDerived = false;
         for (var link :
                 state.record().metadata().committed().orElseThrow().history().links()) {
-            var chosenEntry = link.epoch() >= confirmed ? chosen.get(link) : null;
+            var chosenEntry = link.epoch() >= confirmed ? chosenEntries.get(link) : null;
             isDerived |= chosenEntry != null
                     && chosenEntry.view().ring().equals(view.ring())
                     && chosenEntry.view().futureRings().equals(view.futureRings());

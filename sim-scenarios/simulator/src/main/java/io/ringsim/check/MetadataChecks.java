@@ -32,25 +32,25 @@ import java.util.function.Function;
 
 /** Checks the metadata log: each entry when a node gets it, each vote when it is sent, and the voters and schemas of a settled ring. */
 public final class MetadataChecks implements RingObserver, NetworkObserver {
-    private record Seen(NodeId node, ClusterMetadata entry) {}
+    private record ObservedEntry(NodeId node, ClusterMetadata entry) {}
 
-    private record Synced(long epoch, Duration at) {}
+    private record Fsync(long epoch, Duration at) {}
 
     private final RingInspector ring;
     private final InvariantChecks invariants;
 
     /** The first entry that was seen for each ring and epoch. */
-    private final Map<String, Seen> entries = new TreeMap<>();
+    private final Map<String, ObservedEntry> entries = new TreeMap<>();
 
     /** The hashes of the conflicting entries, so that each is reported once. */
-    private final Set<Long> reported = new TreeSet<>();
+    private final Set<Long> reportedConflicts = new TreeSet<>();
 
-    private final Map<NodeId, Long> learned = new TreeMap<>();
-    private final Map<NodeId, Synced> synced = new TreeMap<>();
+    private final Map<NodeId, Long> learnedEpochs = new TreeMap<>();
+    private final Map<NodeId, Fsync> lastFsyncs = new TreeMap<>();
     private final Map<NodeId, SavedMetadata> onDisk = new TreeMap<>();
 
     /** The first epoch on which each ballot was based. */
-    private final Map<Ballot, Long> bases = new TreeMap<>();
+    private final Map<Ballot, Long> baseEpochs = new TreeMap<>();
 
     /** Creates the checks, and applies them to the nodes that are running already. */
     public MetadataChecks(RingInspector ring, InvariantChecks invariants) {
@@ -77,29 +77,26 @@ public final class MetadataChecks implements RingObserver, NetworkObserver {
             onDisk.put(node, state);
         }
         if (step == MetadataStep.SAVED) {
-            synced.put(node, new Synced(state.epoch(), now));
+            lastFsyncs.put(node, new Fsync(state.epoch(), now));
             return;
         }
-        long least = step == MetadataStep.LOADED ? durableEpoch(node) : learned.getOrDefault(node, -1L);
-        learned.put(node, state.epoch());
-        invariants.reportAlways(
-                Check.EPOCH_NEVER_GOES_BACK,
-                CheckResult.of(
-                        1,
-                        state.epoch() >= least
-                                ? List.of()
-                                : List.of(Violation.of(
-                                                ViolationKind.EPOCH_WENT_BACK,
-                                                node + " went back from epoch " + least + " to epoch " + state.epoch(),
-                                                node)
-                                        .withEpochs(least, state.epoch()))));
+        long minimumEpoch = step == MetadataStep.LOADED ? durableEpoch(node) : learnedEpochs.getOrDefault(node, -1L);
+        learnedEpochs.put(node, state.epoch());
+
+        var tally = new CheckTally().examined(1);
+        if (state.epoch() < minimumEpoch) {
+            var message = node + " went back from epoch " + minimumEpoch + " to epoch " + state.epoch();
+            tally.violation(
+                    Violation.of(ViolationKind.EPOCH_WENT_BACK, message, node).withEpochs(minimumEpoch, state.epoch()));
+        }
+        invariants.reportAlways(Check.EPOCH_NEVER_GOES_BACK, tally.result());
         state.committed().ifPresent(entry -> checkEntry(node, entry));
     }
 
     @Override
     public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
         if (message instanceof MetadataMessage.Prepare prepare) {
-            bases.putIfAbsent(prepare.ballot(), prepare.epoch());
+            baseEpochs.putIfAbsent(prepare.ballot(), prepare.epoch());
         } else if (message instanceof MetadataMessage.Promise promise) {
             checkVote(from, promise, PaxosState::promised);
         } else if (message instanceof MetadataMessage.Accept accept) {
@@ -112,81 +109,75 @@ public final class MetadataChecks implements RingObserver, NetworkObserver {
             NodeId voter,
             MetadataMessage.FromVoter vote,
             Function<PaxosState<ClusterMetadata>, Optional<Ballot>> stored) {
-        if (!synced.containsKey(voter)) {
+        if (!lastFsyncs.containsKey(voter)) {
             return; // custom subsystems need not report their fsyncs
         }
         var state = onDisk.getOrDefault(voter, SavedMetadata.NONE);
-        boolean isDurable = state.epoch() > bases.getOrDefault(vote.ballot(), -1L)
+        boolean isDurable = state.epoch() > baseEpochs.getOrDefault(vote.ballot(), -1L)
                 || stored.apply(state.vote())
                         .filter(ballot -> ballot.compareTo(vote.ballot()) >= 0)
                         .isPresent();
-        invariants.reportAlways(
-                Check.VOTES_ARE_DURABLE,
-                CheckResult.of(
-                        1,
-                        isDurable
-                                ? List.of()
-                                : List.of(Violation.of(
-                                                ViolationKind.VOTE_NOT_DURABLE,
-                                                voter + " sent " + vote.kind() + " for the entry after epoch "
-                                                        + state.epoch() + " before its fsync had ended",
-                                                voter)
-                                        .withEpochs(state.epoch()))));
+
+        var tally = new CheckTally().examined(1);
+        if (!isDurable) {
+            var message = voter + " sent " + vote.kind() + " for the entry after epoch " + state.epoch()
+                    + " before its fsync had ended";
+            tally.violation(
+                    Violation.of(ViolationKind.VOTE_NOT_DURABLE, message, voter).withEpochs(state.epoch()));
+        }
+        invariants.reportAlways(Check.VOTES_ARE_DURABLE, tally.result());
     }
 
     /** Returns the epoch that the node has fsynced on its current disk, or -1. */
     private long durableEpoch(NodeId node) {
-        var last = synced.get(node);
-        return last == null
-                        || ring.node(node)
-                                .lastDiskLoss()
-                                .filter(at -> at.compareTo(last.at()) >= 0)
-                                .isPresent()
-                ? -1
-                : last.epoch();
+        var last = lastFsyncs.get(node);
+        if (last == null) {
+            return -1;
+        }
+        boolean hasLostDiskSince = ring.node(node)
+                .lastDiskLoss()
+                .filter(at -> at.compareTo(last.at()) >= 0)
+                .isPresent();
+        return hasLostDiskSince ? -1 : last.epoch();
     }
 
     private void checkEntry(NodeId node, ClusterMetadata entry) {
-        var first = entries.computeIfAbsent(entry.history().ring() + " " + entry.epoch(), any -> new Seen(node, entry));
-        boolean isNewConflict = !first.entry().equals(entry)
-                && reported.add(entry.history().newest().hash());
-        invariants.reportAlways(
-                Check.ONE_ENTRY_PER_EPOCH,
-                CheckResult.of(
-                        1,
-                        isNewConflict
-                                ? List.of(Violation.of(
-                                                ViolationKind.METADATA_DIVERGED,
-                                                first.node() + " and " + node + " have different histories at epoch "
-                                                        + entry.epoch() + ": " + first.node() + " has " + first.entry()
-                                                        + ", and "
-                                                        + node + " has " + entry,
-                                                node,
-                                                first.node())
-                                        .withEpochs(entry.epoch()))
-                                : List.of()));
+        var first = entries.computeIfAbsent(
+                entry.history().ring() + " " + entry.epoch(), any -> new ObservedEntry(node, entry));
+        long hash = entry.history().newest().hash();
+
+        var tally = new CheckTally().examined(1);
+        if (!first.entry().equals(entry) && !reportedConflicts.contains(hash)) {
+            reportedConflicts.add(hash);
+            var message = first.node() + " and " + node + " have different histories at epoch " + entry.epoch() + ": "
+                    + first.node() + " has " + first.entry() + ", and " + node + " has " + entry;
+            tally.violation(Violation.of(ViolationKind.METADATA_DIVERGED, message, node, first.node())
+                    .withEpochs(entry.epoch()));
+        }
+        invariants.reportAlways(Check.ONE_ENTRY_PER_EPOCH, tally.result());
     }
 
     /** Returns whether the last entry has spread, so that {@link #finish} would find no violation. */
     public boolean hasSpread() {
-        return voters().violations().isEmpty() && schemas(ring).violations().isEmpty();
+        return checkVoters().violations().isEmpty()
+                && schemas(ring).violations().isEmpty();
     }
 
     /** Checks the voters and the schemas. */
     public void finish() {
-        invariants.report(Check.VOTERS_ARE_MEMBERS, voters());
+        invariants.report(Check.VOTERS_ARE_MEMBERS, checkVoters());
         invariants.report(Check.SCHEMAS_AGREE, schemas(ring));
     }
 
-    private static List<Node.State> serving(RingInspector ring) {
+    private static List<Node.State> servingNodes(RingInspector ring) {
         return ring.nodes().stream()
                 .filter(node -> node.acceptsClients() && node.isPresent())
                 .flatMap(node -> ring.peek(node).stream())
                 .toList();
     }
 
-    private CheckResult voters() {
-        var states = serving(ring);
+    private CheckResult checkVoters() {
+        var states = servingNodes(ring);
         var newest = states.stream()
                 .max(Comparator.comparingLong(state -> state.record().metadata().epoch()));
         var entry =
@@ -203,18 +194,22 @@ public final class MetadataChecks implements RingObserver, NetworkObserver {
                                 voter)
                         .withEpochs(entry.epoch()))
                 .toList();
-        return violations.isEmpty()
-                        || entry.hasMajority(voter -> states.stream()
-                                .anyMatch(state -> state.node().equals(voter)
-                                        && state.record().metadata().isVoter(voter)))
-                ? CheckResult.of(entry.voters().size(), violations)
-                : CheckResult.skipped("no majority of the voters runs, so they cannot record a departure");
+        if (!violations.isEmpty() && !entry.hasMajority(voter -> isRunningVoter(voter, states))) {
+            return CheckResult.skipped("no majority of the voters runs, so they cannot record a departure");
+        }
+        return CheckResult.of(entry.voters().size(), violations);
+    }
+
+    private static boolean isRunningVoter(NodeId voter, List<Node.State> states) {
+        return states.stream()
+                .anyMatch(state ->
+                        state.node().equals(voter) && state.record().metadata().isVoter(voter));
     }
 
     /** Compares the schemas of the nodes that accept clients. */
     public static CheckResult schemas(RingInspector ring) {
         var schemas = new TreeMap<NodeId, Schema>();
-        serving(ring).forEach(state -> schemas.put(state.node(), state.schema()));
+        servingNodes(ring).forEach(state -> schemas.put(state.node(), state.schema()));
         return CheckResult.of(schemas.size(), differentSchemas(schemas));
     }
 

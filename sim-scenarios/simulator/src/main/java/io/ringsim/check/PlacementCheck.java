@@ -74,21 +74,21 @@ final class PlacementCheck {
             tally.examined(1);
             for (var after : rings.get()) {
                 for (var keyspace : keyspaces) {
-                    missed(node, view, after, keyspace, targets).ifPresent(tally::violation);
+                    findOmittedTarget(node, view, after, keyspace, targets).ifPresent(tally::violation);
                 }
             }
         });
         return tally.result();
     }
 
-    private static Optional<Violation> missed(
-            NodeId node, RingView view, TokenRing after, Keyspace keyspace, Targets written) {
-        var now = NaiveReplicas.in(view.ring());
-        var then = NaiveReplicas.in(after);
+    private static Optional<Violation> findOmittedTarget(
+            NodeId node, RingView view, TokenRing after, Keyspace keyspace, Targets writeTargets) {
+        var currentReplicas = NaiveReplicas.in(view.ring());
+        var futureReplicas = NaiveReplicas.in(after);
         for (var token : sample(view.ring(), after)) {
-            var expected = new TreeSet<>(now.of(keyspace.replication(), token));
-            expected.addAll(then.of(keyspace.replication(), token));
-            var targets = written.of(view, keyspace, token);
+            var expected = new TreeSet<>(currentReplicas.of(keyspace.replication(), token));
+            expected.addAll(futureReplicas.of(keyspace.replication(), token));
+            var targets = writeTargets.of(view, keyspace, token);
             if (!targets.containsAll(expected)) {
                 return Optional.of(Violation.of(
                         ViolationKind.WRITE_TARGET_OMITTED,
@@ -107,10 +107,10 @@ final class PlacementCheck {
         changed.removeAll(before.tokens());
         var newTokens = new ArrayList<>(changed).subList(0, Math.min(TOKENS_MAX, changed.size()));
         var sample = new ArrayList<>(newTokens);
-        var others = before.tokens();
-        int step = Math.max(1, others.size() / TOKENS_MAX);
-        for (int i = 0; i < others.size(); i += step) {
-            sample.add(others.get(i));
+        var existingTokens = before.tokens();
+        int step = Math.max(1, existingTokens.size() / TOKENS_MAX);
+        for (int i = 0; i < existingTokens.size(); i += step) {
+            sample.add(existingTokens.get(i));
         }
         return sample;
     }

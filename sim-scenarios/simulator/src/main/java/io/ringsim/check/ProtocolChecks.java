@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** The checks of pending ranges, which differ with the ring's {@link TopologyProtocol}. */
 public sealed interface ProtocolChecks {
@@ -79,12 +78,16 @@ public sealed interface ProtocolChecks {
                 return CheckResult.of(0, List.of());
             }
             long epoch = moverKnowledge.topologyEpoch();
-            Predicate<NodeId> isUnaware = node -> moverKnowledge.up().contains(node)
-                    && Stream.ofNullable(byNode.get(node))
-                            .anyMatch(peer -> !stateIn(peer, mover).equals(started)
-                                    && peer.topology()
-                                            .filter(topology -> topology.epoch() < epoch)
-                                            .isPresent());
+            Predicate<NodeId> isUnaware = node -> {
+                var peer = byNode.get(node);
+                return moverKnowledge.up().contains(node)
+                        && peer != null
+                        && !stateIn(peer, mover).equals(started)
+                        && peer.topology()
+                                .filter(topology -> topology.epoch() < epoch)
+                                .isPresent();
+            };
+
             var ring = moverKnowledge.view().ring();
             var violations = new LinkedHashSet<Violation>();
             for (var keyspace : moverKnowledge.keyspaces()) {
@@ -134,21 +137,23 @@ public sealed interface ProtocolChecks {
 
         private static CheckResult unknownPendingRanges(List<Node.State> members, NodeId mover) {
             var violations = members.stream()
-                    .filter(state -> {
-                        var view = state.knowledge().view();
-                        boolean hibernates = view.ring().isMember(mover)
-                                && !state.knowledge().up().contains(mover);
-                        return !view.joining().containsKey(mover)
-                                && !view.leaving().contains(mover)
-                                && !view.moving().containsKey(mover)
-                                && !hibernates;
-                    })
+                    .filter(state -> !knowsPendingChange(state.knowledge(), mover))
                     .map(state -> Violation.of(
                             ViolationKind.PENDING_RANGES_UNKNOWN,
                             state.node() + " does not know the pending ranges of " + mover,
                             state.node()))
                     .toList();
             return CheckResult.of(members.size(), violations);
+        }
+
+        private static boolean knowsPendingChange(RingKnowledge knowledge, NodeId mover) {
+            var view = knowledge.view();
+            boolean isHibernating =
+                    view.ring().isMember(mover) && !knowledge.up().contains(mover);
+            return view.joining().containsKey(mover)
+                    || view.leaving().contains(mover)
+                    || view.moving().containsKey(mover)
+                    || isHibernating;
         }
     }
 }

@@ -19,18 +19,18 @@ import java.util.TreeMap;
 public final class Quarantines implements RingObserver {
     private final RingInspector ring;
     private final RunLog log;
-    private final Duration longest;
+    private final Duration maxDuration;
     private final SortedMap<NodeId, Duration> removedAt = new TreeMap<>();
 
     /**
      * Creates the tracker for a run.
      *
-     * @param longest the quarantine period plus the time that gossip needs to spread afterwards
+     * @param maxDuration the quarantine period plus the time that gossip needs to spread afterwards
      */
-    public Quarantines(RingInspector ring, RunLog log, Duration longest) {
+    public Quarantines(RingInspector ring, RunLog log, Duration maxDuration) {
         this.ring = ring;
         this.log = log;
-        this.longest = longest;
+        this.maxDuration = maxDuration;
     }
 
     public boolean mayBeQuarantined(NodeId node) {
@@ -47,7 +47,7 @@ public final class Quarantines implements RingObserver {
     }
 
     private boolean isRecent(Duration time) {
-        return ring.now().minus(time).compareTo(longest) < 0;
+        return ring.now().minus(time).compareTo(maxDuration) < 0;
     }
 
     @Override

@@ -67,43 +67,45 @@ public final class ReplicaComparison {
                         node));
             }
         }
+
         var differences = new TreeMap<NodeId, List<Difference>>();
-        hashes.forEach((key, byNode) -> {
+        for (var entry : hashes.entrySet()) {
+            Key key = entry.getKey();
             var replicas = replication.replicas(members, key.token()).stream()
                     .filter(readable::contains)
                     .toList();
             tally.examined(1);
-            if (replicas.stream()
-                            .map(node -> byNode.getOrDefault(node, 0))
-                            .distinct()
-                            .count()
-                    > 1) {
+            if (hashesDiffer(entry.getValue(), replicas)) {
                 differences(ring, table, key, replicas)
                         .forEach((node, difference) -> differences
                                 .computeIfAbsent(node, any -> new ArrayList<>())
                                 .add(difference));
             }
-        });
-        differences.forEach((node, nodeDifferences) -> {
-            var first = nodeDifferences.get(0);
-            var location = new DataLocator(ring, members, replication, table)
-                    .of(first.key())
-                    .sentBy(first.senders(), node);
-            tally.violation(Violation.of(
-                            ViolationKind.REPLICAS_DIFFER,
-                            node + (ring.node(node).isRunning() ? "" : ", which is down,")
-                                    + " differs from the other replicas: it lacks the latest write or deletion of "
-                                    + Amounts.count(
-                                            nodeDifferences.stream()
-                                                    .mapToLong(Difference::rows)
-                                                    .sum(),
-                                            "row") + " in "
-                                    + Amounts.count(nodeDifferences.size(), "partition") + " of " + table
-                                    + ", starting with the " + (first.isDeleted() ? "deletion" : "write") + " of row "
-                                    + name(first.row()) + " of key " + DataLocation.name(first.key()),
-                            node)
-                    .at(location));
-        });
+        }
+
+        var locator = new DataLocator(ring, members, replication, table);
+        differences.forEach((node, nodeDifferences) -> tally.violation(violation(locator, node, nodeDifferences)));
+    }
+
+    /** A replica without the partition has the hash of an empty set of cells, which is 0. */
+    private static boolean hashesDiffer(Map<NodeId, Integer> hashes, List<NodeId> replicas) {
+        return replicas.stream()
+                        .map(node -> hashes.getOrDefault(node, 0))
+                        .distinct()
+                        .count()
+                > 1;
+    }
+
+    private static Violation violation(DataLocator locator, NodeId node, List<Difference> differences) {
+        var first = differences.get(0);
+        long rows = differences.stream().mapToLong(Difference::rows).sum();
+        var message = node + (locator.ring().node(node).isRunning() ? "" : ", which is down,")
+                + " differs from the other replicas: it lacks the latest write or deletion of "
+                + Amounts.count(rows, "row") + " in " + Amounts.count(differences.size(), "partition") + " of "
+                + locator.table() + ", starting with the " + (first.isDeleted() ? "deletion" : "write") + " of row "
+                + name(first.row()) + " of key " + DataLocation.name(first.key());
+        return Violation.of(ViolationKind.REPLICAS_DIFFER, message, node)
+                .at(locator.of(first.key()).sentBy(first.senders(), node));
     }
 
     /**
@@ -122,17 +124,17 @@ public final class ReplicaComparison {
                 .filter(candidate -> candidate.id().equals(table))
                 .findFirst()
                 .orElseThrow();
-        var held = new TreeMap<NodeId, Partition>();
+        var copies = new TreeMap<NodeId, Partition>();
         for (var node : replicas) {
-            held.put(node, ring.node(node).disk().read(table, key).orElseGet(() -> Partition.empty(key)));
+            copies.put(node, ring.node(node).disk().read(table, key).orElseGet(() -> Partition.empty(key)));
         }
         var reconciled = liveData(
                 ring,
-                held.values().stream()
+                copies.values().stream()
                         .reduce((one, other) -> reconcile(one, other, metadata))
                         .orElseThrow());
         var differences = new TreeMap<NodeId, Difference>();
-        held.forEach((node, partition) -> {
+        copies.forEach((node, partition) -> {
             var replicaCells = liveData(ring, partition);
             var differing = Stream.concat(reconciled.stream(), replicaCells.stream())
                     .filter(cell -> replicaCells.contains(cell) != reconciled.contains(cell))
@@ -142,17 +144,20 @@ public final class ReplicaComparison {
             }
             var cell = differing.get(0);
             boolean isDeleted = replicaCells.contains(cell);
-            var senders = held.entrySet().stream()
-                    .filter(other -> liveData(ring, reconcile(partition, other.getValue(), metadata))
-                                    .contains(cell)
-                            != isDeleted)
-                    .map(Map.Entry::getKey)
-                    .toList();
+            var senders = new ArrayList<NodeId>();
+            for (var other : copies.entrySet()) {
+                var merged = liveData(ring, reconcile(partition, other.getValue(), metadata));
+                boolean correctsCell = merged.contains(cell) != isDeleted;
+                if (correctsCell) {
+                    senders.add(other.getKey());
+                }
+            }
+
             long rows = differing.stream()
                     .map(differingCell -> differingCell.get(0))
                     .distinct()
                     .count();
-            differences.put(node, new Difference(key, rows, (Bytes) cell.get(0), isDeleted, senders));
+            differences.put(node, new Difference(key, rows, (Bytes) cell.get(0), isDeleted, List.copyOf(senders)));
         });
         return differences;
     }
@@ -164,7 +169,8 @@ public final class ReplicaComparison {
 
     private static String name(Bytes clustering) {
         var text = clustering.toUtf8();
-        return text.chars().allMatch(c -> c >= ' ' && c < 127) ? "'" + text + "'" : "0x" + clustering.toHex();
+        boolean isPrintableAscii = text.chars().allMatch(c -> c >= ' ' && c <= '~');
+        return isPrintableAscii ? "'" + text + "'" : "0x" + clustering.toHex();
     }
 
     /** Returns the live cells of a partition, each with its row's clustering. A live row without cells counts as one. */

@@ -32,9 +32,9 @@ public final class RestoredRanges implements RingObserver {
     private final InvariantChecks invariants;
 
     /** The last ring in which an operation saw each dead node as a member. */
-    private final Map<NodeId, RingKnowledge> lastSeen = new TreeMap<>();
+    private final Map<NodeId, RingKnowledge> lastRingWithNode = new TreeMap<>();
 
-    private final Set<String> incomplete = new TreeSet<>();
+    private final Set<String> incompleteKeyspaces = new TreeSet<>();
 
     public RestoredRanges(RingInspector ring, InvariantChecks invariants) {
         this.ring = ring;
@@ -49,32 +49,36 @@ public final class RestoredRanges implements RingObserver {
         }
         var dead = progress.request().dead().orElseThrow();
         if (progress.event() instanceof Operation.Step step) {
-            step.missing().forEach(data -> incomplete.add(data.keyspace()));
+            step.missing().forEach(data -> incompleteKeyspaces.add(data.keyspace()));
             ring.peek(ring.node(progress.node()))
                     .map(Node.State::knowledge)
                     .filter(knowledge -> knowledge.view().ring().isMember(dead))
-                    .ifPresent(knowledge -> lastSeen.put(dead, knowledge));
+                    .ifPresent(knowledge -> lastRingWithNode.put(dead, knowledge));
         } else if (progress.event() instanceof Operation.Ended ended
                 && ended.outcome() instanceof Operation.Completed
-                && lastSeen.containsKey(dead)) {
-            var before = Objects.requireNonNull(lastSeen.remove(dead));
+                && lastRingWithNode.containsKey(dead)) {
+            var before = Objects.requireNonNull(lastRingWithNode.remove(dead));
             var replacement = Optional.of(progress.node()).filter(any -> progress.request() instanceof Replace);
             ring.design().keyspaces().stream()
-                    .filter(keyspace -> before.keyspaces().contains(keyspace) && !incomplete.contains(keyspace.name()))
-                    .forEach(keyspace -> check(keyspace, before.view().ring(), dead, replacement));
+                    .filter(keyspace ->
+                            before.keyspaces().contains(keyspace) && !incompleteKeyspaces.contains(keyspace.name()))
+                    .forEach(keyspace -> checkSources(keyspace, before.view().ring(), dead, replacement));
         }
     }
 
-    private void check(Keyspace keyspace, TokenRing before, NodeId dead, Optional<NodeId> replacement) {
-        var then = NaiveReplicas.in(before);
-        var now = NaiveReplicas.in(before.without(dead));
+    private void checkSources(Keyspace keyspace, TokenRing before, NodeId dead, Optional<NodeId> replacement) {
+        var oldPlacement = NaiveReplicas.in(before);
+        var newPlacement = NaiveReplicas.in(before.without(dead));
         var tally = new CheckTally();
         for (var token : before.tokens()) {
-            var replicas = then.of(keyspace.replication(), token);
-            var gaining = new ArrayList<>(now.of(keyspace.replication(), token));
+            var replicas = oldPlacement.of(keyspace.replication(), token);
+            if (!replicas.contains(dead)) {
+                continue;
+            }
+            var gaining = new ArrayList<>(newPlacement.of(keyspace.replication(), token));
             gaining.removeAll(replicas);
             int required = Math.min((replicas.size() + 1) / 2, replicas.size() - 1);
-            for (var node : replicas.contains(dead) ? replacement.map(List::of).orElse(gaining) : List.<NodeId>of()) {
+            for (var node : replacement.map(List::of).orElse(gaining)) {
                 var sources = ring.streams().sources(keyspace.name(), token, node);
                 tally.examined(1);
                 if (sources.size() < required) {

@@ -1,6 +1,7 @@
 package io.ringsim.check;
 
 import io.ringsim.balance.Topology;
+import io.ringsim.check.exemption.Exemption;
 import io.ringsim.check.exemption.RefillRules;
 import io.ringsim.history.RunHistory;
 import io.ringsim.node.Mode;
@@ -43,7 +44,7 @@ public final class RingInvariants {
 
     /** Checks that no member has data outside the ranges that it replicates. Applies after a cleanup of every member. */
     public static CheckResult onlyReplicasHoldData(RingInspector ring) {
-        return ofEveryReplica(ring, node -> true, (table, node, owned) -> table.foreign(node, owned, key -> true));
+        return checkEveryReplica(ring, node -> true, (table, node, owned) -> table.foreign(node, owned, key -> true));
     }
 
     /**
@@ -110,12 +111,12 @@ public final class RingInvariants {
                         .withCause("sessions"));
             }
         });
-        return CheckResult.of(responsive(ring), violations);
+        return CheckResult.of(countResponsiveNodes(ring), violations);
     }
 
     /** Checks that no coordinator is still processing a request. Applies once the last request has had time to end. */
     public static CheckResult requestsEnd(RingInspector ring) {
-        return CheckResult.of(responsive(ring), OpenRequests.of(ring));
+        return CheckResult.of(countResponsiveNodes(ring), OpenRequests.of(ring));
     }
 
     /** Returns the result of a check that needs a member's ring view. {@link #problems} does not let it pass. */
@@ -134,7 +135,7 @@ public final class RingInvariants {
     }
 
     /** Counts the nodes that can be inspected: those that are running and not paused. */
-    private static long responsive(RingInspector ring) {
+    private static long countResponsiveNodes(RingInspector ring) {
         return ring.nodes().stream()
                 .filter(node -> node.isRunning() && !node.isPaused())
                 .count();
@@ -159,18 +160,21 @@ public final class RingInvariants {
         var violations = new ArrayList<>(tokenCollisions(ring));
         var first = states.get(0);
         // Each message lists all members, so the nodes that have the same view share one.
-        states.stream()
+        var statesByView = states.stream()
                 .collect(Collectors.groupingBy(
-                        state -> state.knowledge().view(), LinkedHashMap::new, Collectors.toList()))
-                .values()
-                .stream()
-                .skip(1)
-                .forEach(same -> violations.add(Violation.of(
-                        ViolationKind.VIEWS_DIFFER,
-                        same.get(0).node() + (same.size() == 1 ? "" : ", like " + (same.size() - 1) + " more,")
-                                + " sees " + brief(same.get(0)) + ", " + first.node() + " sees " + brief(first),
-                        same.stream().map(Node.State::node).toList())));
+                        state -> state.knowledge().view(), LinkedHashMap::new, Collectors.toList()));
+        statesByView.values().stream().skip(1).forEach(group -> violations.add(differentView(group, first)));
         return CheckResult.of(states.size(), violations);
+    }
+
+    private static Violation differentView(List<Node.State> group, Node.State reference) {
+        var example = group.get(0);
+        var message = example.node() + (group.size() == 1 ? "" : ", like " + (group.size() - 1) + " more,") + " sees "
+                + describeView(example) + ", " + reference.node() + " sees " + describeView(reference);
+        return Violation.of(
+                ViolationKind.VIEWS_DIFFER,
+                message,
+                group.stream().map(Node.State::node).toList());
     }
 
     /** Finds the running nodes that announce the first token of another one, without replacing it. */
@@ -181,9 +185,9 @@ public final class RingInvariants {
             return violations;
         }
         for (var node : ring.nodes()) {
-            boolean announces =
+            boolean isAnnouncing =
                     node.isRunning() && node.isPresent() && (node.mode() == Mode.JOINING || node.mode() == Mode.NORMAL);
-            if (!announces
+            if (!isAnnouncing
                     || node.resumption() instanceof Replace
                     || node.tokens().isEmpty()) {
                 continue;
@@ -211,28 +215,26 @@ public final class RingInvariants {
             var members = state.knowledge().view().ring();
             var up = NodeSet.of(state.knowledge().up());
             pairs += members.nodes().size() - (members.isMember(state.node()) ? 1 : 0);
-            Stream.concat(
-                            stopped.stream().filter(members::isMember).filter(up::contains),
-                            up.absentMembers(members)
-                                    .filter(member -> ring.node(member).isRunning()
-                                            && ring.node(member).mode() == Mode.NORMAL))
+
+            var wronglyUp = stopped.stream().filter(members::isMember).filter(up::contains);
+            var wronglyDown = up.absentMembers(members)
+                    .filter(member ->
+                            ring.node(member).isRunning() && ring.node(member).mode() == Mode.NORMAL);
+            Stream.concat(wronglyUp, wronglyDown)
                     .filter(member -> !member.equals(state.node()))
                     .sorted()
-                    .forEach(member -> violations.add(Violation.of(
-                            up.contains(member)
-                                    ? ViolationKind.DEAD_NODE_MARKED_UP
-                                    : ViolationKind.LIVE_NODE_MARKED_DOWN,
-                            state.node() + " marks " + member
-                                    + (up.contains(member)
-                                            ? " UP, but that node is not running"
-                                            : " DOWN, but that node is running"),
-                            state.node(),
-                            member)));
+                    .forEach(member -> violations.add(wrongLiveness(state.node(), member, up.contains(member))));
         }
         return CheckResult.of(pairs, violations);
     }
 
-    private static String brief(Node.State state) {
+    private static Violation wrongLiveness(NodeId observer, NodeId member, boolean isMarkedUp) {
+        var kind = isMarkedUp ? ViolationKind.DEAD_NODE_MARKED_UP : ViolationKind.LIVE_NODE_MARKED_DOWN;
+        var problem = isMarkedUp ? " UP, but that node is not running" : " DOWN, but that node is running";
+        return Violation.of(kind, observer + " marks " + member + problem, observer, member);
+    }
+
+    private static String describeView(Node.State state) {
         var view = state.knowledge().view();
         return view.ring().nodes() + " joining " + view.joining().keySet() + " leaving " + view.leaving() + " moving "
                 + view.moving().keySet();
@@ -258,18 +260,9 @@ public final class RingInvariants {
             return CheckResult.of(0, List.of(Violation.of(ViolationKind.NO_MEMBER_RUNNING, "no member is running")));
         }
         var tally = new CheckTally();
-        tally.add(ofEveryReplica(ring, node -> !ring.node(node).hasLostDisk(), (table, node, owned) -> {
-            var missing = table.missing(node, owned);
-            if (missing.isPresent()) {
-                var formerRanges = Coverage.of(table.firstReplication().rangesOf(table.members(), node));
-                boolean lacksOnlyNewRanges = table.missing(node, formerRanges).isEmpty();
-                var keyspace = new Keyspace(table.table().keyspace(), table.replication());
-                tally.add(
-                        missing.get(),
-                        RefillRules.mayLackRanges(ring, node, lacksOnlyNewRanges)
-                                .or(() -> history.flatMap(run -> RefillRules.mayHaveLostRanges(
-                                        run, keyspace, table.members(), node, table::lacksData))));
-            }
+        tally.add(checkEveryReplica(ring, node -> !ring.node(node).hasLostDisk(), (table, node, owned) -> {
+            table.missing(node, owned)
+                    .ifPresent(violation -> tally.add(violation, exemptionOfMissingData(table, node, history)));
             return Optional.empty();
         }));
         ring.nodes().stream()
@@ -278,22 +271,32 @@ public final class RingInvariants {
         return tally.result();
     }
 
+    private static Optional<Exemption> exemptionOfMissingData(
+            DataLocator table, NodeId node, Optional<RunHistory> history) {
+        var formerRanges = Coverage.of(table.firstReplication().rangesOf(table.members(), node));
+        boolean lacksOnlyNewRanges = table.missing(node, formerRanges).isEmpty();
+        var keyspace = new Keyspace(table.table().keyspace(), table.replication());
+        return RefillRules.mayLackRanges(table.ring(), node, lacksOnlyNewRanges)
+                .or(() -> history.flatMap(
+                        run -> RefillRules.mayHaveLostRanges(run, keyspace, table.members(), node, table::lacksData)));
+    }
+
     /**
      * Returns whether a replica lacks data in a topology, which the nodes need not know yet. Does not run the simulation.
      */
     public static boolean lacksData(RingInspector ring, Topology topology) {
         Predicate<NodeId> hasDisk = node -> !ring.node(node).hasLostDisk();
-        return !holds(ofEveryReplica(ring, topology.ring(), topology.keyspaces(), hasDisk, DataLocator::missing));
+        return !holds(checkEveryReplica(ring, topology.ring(), topology.keyspaces(), hasDisk, DataLocator::missing));
     }
 
-    private static CheckResult ofEveryReplica(
+    private static CheckResult checkEveryReplica(
             RingInspector ring, Predicate<NodeId> nodes, DataLocator.DiskCheck check) {
         return referenceView(ring)
-                .map(view -> ofEveryReplica(ring, view.ring(), ring.keyspaces(), nodes, check))
+                .map(view -> checkEveryReplica(ring, view.ring(), ring.keyspaces(), nodes, check))
                 .orElseGet(RingInvariants::noRunningMember);
     }
 
-    private static CheckResult ofEveryReplica(
+    private static CheckResult checkEveryReplica(
             RingInspector ring,
             TokenRing members,
             List<Keyspace> keyspaces,
@@ -347,7 +350,7 @@ public final class RingInvariants {
                 continue;
             }
             boolean isMember = view.get().ring().isMember(node.id());
-            if (leaves(last.get())) {
+            if (isDeparture(last.get())) {
                 wrongRemoval(ring, node, isMember).ifPresent(violations::add);
                 wrongDeparture(ring, node, last.get(), isMember).ifPresent(violations::add);
             } else {
@@ -365,7 +368,7 @@ public final class RingInvariants {
         return ring.operations().stream()
                 .filter(operation -> operation.node().equals(node.id())
                         && operation.isBegun()
-                        && (leaves(operation) || operation.leadsTo(Status.NORMAL)))
+                        && (isDeparture(operation) || operation.leadsTo(Status.NORMAL)))
                 .reduce((earlier, later) -> later);
     }
 
@@ -429,7 +432,7 @@ public final class RingInvariants {
         }
         return ring.operations().stream()
                 .filter(departure -> departure.node().equals(operation.node())
-                        ? leaves(departure)
+                        ? isDeparture(departure)
                         : departure.dead().equals(Optional.of(operation.node())))
                 .anyMatch(departure -> departure.isCompleted()
                         && departure.ended().orElseThrow().compareTo(operation.started()) >= 0);
@@ -446,14 +449,15 @@ public final class RingInvariants {
                         && operation.wasInterrupted());
     }
 
-    private static boolean leaves(TrackedOperation operation) {
+    private static boolean isDeparture(TrackedOperation operation) {
         return operation.leadsTo(Status.LEFT) || operation.leadsTo(Status.REMOVED);
     }
 
     private static boolean wasMember(RingInspector ring, NodeInspector node) {
         return ring.operations().stream()
-                        .anyMatch(operation ->
-                                operation.node().equals(node.id()) && !leaves(operation) && operation.isCompleted())
+                        .anyMatch(operation -> operation.node().equals(node.id())
+                                && !isDeparture(operation)
+                                && operation.isCompleted())
                 || ring.design().members().stream()
                         .anyMatch(member -> member.node().equals(node.id()));
     }

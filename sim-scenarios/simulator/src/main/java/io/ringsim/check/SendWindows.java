@@ -28,7 +28,7 @@ public final class SendWindows implements NetworkObserver {
 
     private final RingInspector ring;
     private final long windowBytes;
-    private final Map<Window, Long> unused = new HashMap<>();
+    private final Map<Window, Long> unusedCredit = new HashMap<>();
 
     /** The first violation of each window. */
     private final Map<Window, Violation> violations = new LinkedHashMap<>();
@@ -44,8 +44,8 @@ public final class SendWindows implements NetworkObserver {
     public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
         if (message instanceof Credit credit) {
             var window = new Window(new Flow(credit.session(), to, from), credit.isPaced());
-            long total = unused.getOrDefault(window, 0L) + credit.bytes();
-            unused.put(window, credit.isPaced() ? credit.bytes() : Math.min(windowBytes, total));
+            long total = unusedCredit.getOrDefault(window, 0L) + credit.bytes();
+            unusedCredit.put(window, credit.isPaced() ? credit.bytes() : Math.min(windowBytes, total));
         } else if (message instanceof Chunk chunk) {
             onChunk(new Flow(chunk.session(), from, to), chunk);
         }
@@ -54,11 +54,11 @@ public final class SendWindows implements NetworkObserver {
     private void onChunk(Flow flow, Chunk chunk) {
         chunks++;
         var window = new Window(flow, chunk.isPaced());
-        long left = unused.merge(window, -chunk.length(), Long::sum);
-        if (left < 0 && !violations.containsKey(window)) {
+        long remainingCredit = unusedCredit.merge(window, -chunk.length(), Long::sum);
+        if (remainingCredit < 0 && !violations.containsKey(window)) {
             var message = flow.from() + " sent " + (chunk.isPaced() ? "a large step" : "a chunk") + " of "
                     + Amounts.bytes(chunk.length()) + " to " + flow.to() + " at " + Amounts.timestamp(ring.now())
-                    + ", with credit for " + Amounts.bytes(left + chunk.length());
+                    + ", with credit for " + Amounts.bytes(remainingCredit + chunk.length());
             violations.put(window, Violation.of(ViolationKind.WINDOW_EXCEEDED, message, flow.from(), flow.to()));
         }
     }

@@ -35,7 +35,7 @@ public final class SendingRates implements NetworkObserver {
     /** The tolerance in bytes: the throttle delays the next chunk, so the last chunk before a pause takes no time. */
     private static final long SLACK_BYTES = 2 << 20;
 
-    private static final double ROUNDING = 1.02;
+    private static final double RATE_TOLERANCE = 1.02;
 
     /** The bytes that a node sent between the start of its first session and the end of its last. */
     record Sent(long bytes, Duration from, Duration until) {
@@ -83,7 +83,8 @@ public final class SendingRates implements NetworkObserver {
         var violations = new ArrayList<>(tooFast(sessions, this::highestLimit));
         periods.forEach((period, sent) -> {
             if (ring.node(period.node()).tunings(Duration.ZERO, ring.now()).size() > 1) {
-                excess(period.node(), sent, highestLimit(period.node(), sent)).ifPresent(violations::add);
+                checkRate(period.node(), sent, highestLimit(period.node(), sent))
+                        .ifPresent(violations::add);
             }
         });
         return violations;
@@ -114,13 +115,14 @@ public final class SendingRates implements NetworkObserver {
             sent.merge(session.peer(), Sent.of(session, session.bytesReceived()), Sent::and);
         }
         var violations = new ArrayList<Violation>();
-        sent.forEach(
-                (node, total) -> excess(node, total, limits.apply(node, total)).ifPresent(violations::add));
+        sent.forEach((node, total) ->
+                checkRate(node, total, limits.apply(node, total)).ifPresent(violations::add));
         return violations;
     }
 
-    private static Optional<Violation> excess(NodeId node, Sent sent, Rate limit) {
-        if (limit.isUnlimited() || sent.bytes() <= limit.bytesPerSecond() * sent.seconds() * ROUNDING + SLACK_BYTES) {
+    private static Optional<Violation> checkRate(NodeId node, Sent sent, Rate limit) {
+        if (limit.isUnlimited()
+                || sent.bytes() <= limit.bytesPerSecond() * sent.seconds() * RATE_TOLERANCE + SLACK_BYTES) {
             return Optional.empty();
         }
         var message = String.format(

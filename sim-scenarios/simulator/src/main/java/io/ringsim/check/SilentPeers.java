@@ -14,7 +14,7 @@ final class SilentPeers {
     /** A node checks for a silent peer twice per timeout, so detection takes up to 1.5 timeouts. */
     private static final double DETECTION_FACTOR = 1.5;
 
-    private static final Duration DELAY = Duration.ofSeconds(1);
+    private static final Duration DETECTION_SLACK = Duration.ofSeconds(1);
 
     private SilentPeers() {}
 
@@ -25,7 +25,7 @@ final class SilentPeers {
      */
     static List<Violation> tooLong(List<Silence> silences, FaultHistory faults, Duration timeout) {
         var limit = Duration.ofMillis((long) (DETECTION_FACTOR * timeout.toMillis()))
-                .plus(DELAY);
+                .plus(DETECTION_SLACK);
         return silences.stream()
                 .filter(silence -> !timeout.isZero() && silence.duration().compareTo(limit) > 0)
                 .filter(silence -> !faults.any(fault -> explains(fault, silence)))

@@ -23,23 +23,27 @@ import java.util.List;
 public record StreamChecks(
         Scenario scenario, RingInspector ring, RunLog log, StreamHistory streams, InvariantChecks invariants) {
     public void check(SendingRates rates, SendWindows windows) {
-        var settings = scenario.model().streaming();
         var ended = log.endedSessions();
         invariants.report(Check.STREAMS_FAIL_ONLY_AFTER_FAULTS, checkFailures(ended));
-        invariants.report(
-                Check.STREAMS_TIME_OUT,
-                settings.socketTimeout().isZero()
-                        ? CheckResult.notApplicable("streaming_socket_timeout is disabled")
-                        : CheckResult.of(
-                                ended.size(),
-                                SilentPeers.tooLong(
-                                        log.sessions().silences(), log.faults(), settings.socketTimeout())));
-        invariants.report(
-                Check.THROUGHPUT_IS_LIMITED,
-                scenario.tunings().allMatch(tuning -> SendingRates.limit(tuning).isUnlimited())
-                        ? CheckResult.notApplicable("stream throughput is unlimited")
-                        : CheckResult.of(ended.size(), rates.violations(ended)));
+        invariants.report(Check.STREAMS_TIME_OUT, checkTimeouts(ended));
+        invariants.report(Check.THROUGHPUT_IS_LIMITED, checkThroughput(ended, rates));
         invariants.report(Check.WINDOW_IS_RESPECTED, windows.result());
+    }
+
+    private CheckResult checkTimeouts(List<RunResult.SessionRun> sessions) {
+        var timeout = scenario.model().streaming().socketTimeout();
+        if (timeout.isZero()) {
+            return CheckResult.notApplicable("streaming_socket_timeout is disabled");
+        }
+        return CheckResult.of(
+                sessions.size(), SilentPeers.tooLong(log.sessions().silences(), log.faults(), timeout));
+    }
+
+    private CheckResult checkThroughput(List<RunResult.SessionRun> sessions, SendingRates rates) {
+        if (scenario.tunings().allMatch(tuning -> SendingRates.limit(tuning).isUnlimited())) {
+            return CheckResult.notApplicable("stream throughput is unlimited");
+        }
+        return CheckResult.of(sessions.size(), rates.violations(sessions));
     }
 
     /** Checks that a rule covers each failed session. A retry of the operation would otherwise hide such failures. */

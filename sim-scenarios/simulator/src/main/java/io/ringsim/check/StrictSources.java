@@ -34,14 +34,14 @@ import java.util.TreeSet;
  */
 public final class StrictSources implements RingObserver {
     /** The ring from which a joining node chose its sources. */
-    private record Planned(TokenRing ring, List<Keyspace> keyspaces) {}
+    private record SourcePlan(TokenRing ring, List<Keyspace> keyspaces) {}
 
     private final RingInspector ring;
     private final InvariantChecks invariants;
     private final boolean isStrict;
-    private final SortedSet<NodeId> stepped = new TreeSet<>();
-    private final SortedMap<NodeId, Planned> plans = new TreeMap<>();
-    private final SortedMap<NodeId, List<Transfer>> streamed = new TreeMap<>();
+    private final SortedSet<NodeId> joinersAtNewStep = new TreeSet<>();
+    private final SortedMap<NodeId, SourcePlan> plans = new TreeMap<>();
+    private final SortedMap<NodeId, List<Transfer>> completedTransfers = new TreeMap<>();
 
     /**
      * Creates the check for a run.
@@ -59,12 +59,13 @@ public final class StrictSources implements RingObserver {
 
     @Override
     public void onEvent(Duration now, Node.Event event) {
-        if (isStrict && event instanceof Node.OperationProgressed moved && moved.request() instanceof Bootstrap) {
-            if (moved.event() instanceof Operation.Step) {
-                stepped.add(moved.node());
-            } else if (moved.event() instanceof Operation.Streaming streaming
+        if (isStrict && event instanceof Node.OperationProgressed progress && progress.request() instanceof Bootstrap) {
+            if (progress.event() instanceof Operation.Step) {
+                joinersAtNewStep.add(progress.node());
+            } else if (progress.event() instanceof Operation.Streaming streaming
                     && streaming.event() instanceof RangeStreamer.SessionEnded ended) {
-                streamed.computeIfAbsent(moved.node(), any -> new ArrayList<>())
+                completedTransfers
+                        .computeIfAbsent(progress.node(), any -> new ArrayList<>())
                         .addAll(ended.result().done());
             }
         }
@@ -76,10 +77,10 @@ public final class StrictSources implements RingObserver {
      * @param deliverPending lets the nodes process their messages, by which one may reach its next step
      */
     public void poll(Runnable deliverPending) {
-        while (!stepped.isEmpty()) {
-            var joiners = List.copyOf(stepped);
-            stepped.clear();
-            joiners.forEach(this::judge);
+        while (!joinersAtNewStep.isEmpty()) {
+            var joiners = List.copyOf(joinersAtNewStep);
+            joinersAtNewStep.clear();
+            joiners.forEach(this::checkJoiner);
             deliverPending.run();
             readViews(joiners);
         }
@@ -90,7 +91,7 @@ public final class StrictSources implements RingObserver {
             if (joiners.contains(state.node())) {
                 plans.put(
                         state.node(),
-                        new Planned(
+                        new SourcePlan(
                                 state.knowledge().view().ring(),
                                 state.knowledge().keyspaces()));
             }
@@ -99,11 +100,11 @@ public final class StrictSources implements RingObserver {
 
     /** Judges the transfers of the bootstraps that were still streaming when the run ended. */
     public void finish() {
-        List.copyOf(streamed.keySet()).forEach(this::judge);
+        List.copyOf(completedTransfers.keySet()).forEach(this::checkJoiner);
     }
 
-    private void judge(NodeId joiner) {
-        var transfers = streamed.remove(joiner);
+    private void checkJoiner(NodeId joiner) {
+        var transfers = completedTransfers.remove(joiner);
         var planned = plans.remove(joiner);
         if (transfers == null || transfers.isEmpty()) {
             return;
@@ -131,8 +132,8 @@ public final class StrictSources implements RingObserver {
             List<Keyspace> keyspaces,
             List<Transfer> transfers,
             TopologyRules rules) {
-        var then = NaiveReplicas.in(before);
-        var now = NaiveReplicas.in(after);
+        var oldPlacement = NaiveReplicas.in(before);
+        var newPlacement = NaiveReplicas.in(after);
         var tally = new CheckTally();
         for (var keyspace : keyspaces) {
             for (var transfer : transfers) {
@@ -140,25 +141,23 @@ public final class StrictSources implements RingObserver {
                     continue;
                 }
                 var losers = new ArrayList<>(
-                        then.of(keyspace.replication(), transfer.range().right()));
+                        oldPlacement.of(keyspace.replication(), transfer.range().right()));
                 var exemption = StreamRules.mayUseAnySource(
                         rules, losers.size(), keyspace.replication().replicationFactor(before));
-                losers.removeAll(now.of(keyspace.replication(), transfer.range().right()));
+                losers.removeAll(
+                        newPlacement.of(keyspace.replication(), transfer.range().right()));
                 tally.examined(losers.isEmpty() ? 0 : 1);
                 if (!losers.isEmpty() && !losers.contains(transfer.from())) {
-                    tally.add(
-                            Violation.of(
-                                    ViolationKind.WRONG_SOURCE,
-                                    transfer.to() + " streamed " + transfer.range() + " of " + keyspace.name()
-                                            + " from " + transfer.from() + ", but the replica that loses this range is "
-                                            + losers.get(0),
-                                    transfer.to(),
-                                    transfer.from(),
-                                    losers.get(0)),
-                            exemption);
+                    tally.add(wrongSource(transfer, losers.get(0)), exemption);
                 }
             }
         }
         return tally.result();
+    }
+
+    private static Violation wrongSource(Transfer transfer, NodeId loser) {
+        var message = transfer.to() + " streamed " + transfer.range() + " of " + transfer.keyspace() + " from "
+                + transfer.from() + ", but the replica that loses this range is " + loser;
+        return Violation.of(ViolationKind.WRONG_SOURCE, message, transfer.to(), transfer.from(), loser);
     }
 }

@@ -15,9 +15,9 @@ import java.util.TreeSet;
 /** An earlier result, with which the scenarios of a command are compared. */
 public final class Baseline {
     /** The metrics of a whole run, without those that mostly repeat another, such as {@code disk_used.end}. */
-    private static final String OVERALL = "(?!streamed_out|skew)[^.]+(\\.(?!end|mean|max|availability)[^.]+)?";
+    private static final String OVERALL_METRICS = "(?!streamed_out|skew)[^.]+(\\.(?!end|mean|max|availability)[^.]+)?";
 
-    private final List<ScenarioResult> earlier;
+    private final List<ScenarioResult> scenarios;
     final Tolerances tolerances;
     private final List<String> files;
 
@@ -38,7 +38,7 @@ public final class Baseline {
 
     /** Creates a baseline for the given scenario files, which include the files that a filter leaves out. */
     public Baseline(SuiteResult earlier, Tolerances tolerances, List<String> files) {
-        this.earlier = earlier.scenarios();
+        this.scenarios = earlier.scenarios();
         this.tolerances = tolerances;
         this.files = files;
     }
@@ -54,7 +54,7 @@ public final class Baseline {
                 new TreeMap<>());
         var filteredOut = new ArrayList<>(files);
         filteredOut.removeAll(results.stream().map(ScenarioResult::file).toList());
-        earlier.stream()
+        scenarios.stream()
                 .filter(old -> !filteredOut.contains(old.file()))
                 .forEach(old -> comparison.missing().add(old.name()));
         for (var result : results) {
@@ -72,14 +72,10 @@ public final class Baseline {
     private void compare(ScenarioResult old, ScenarioResult result, Comparison comparison) {
         var regressions = new ArrayList<String>();
         var notes = new ArrayList<String>();
-        var newFailures = new TreeSet<>(result.failedSeeds());
-        old.failedSeeds().forEach(newFailures::remove);
-        if (!newFailures.isEmpty()) {
-            regressions.add(Amounts.count(newFailures.size(), "new failure") + ", first with seed "
-                    + newFailures.first() + "; in the baseline, " + old.outcomes());
-        }
-        var judged = result.measured().filter(metric -> Double.isFinite(tolerance(old, result, metric)));
-        for (var metric : judged.toList()) {
+        describeNewFailures(old, result).ifPresent(regressions::add);
+
+        var comparedMetrics = result.measured().filter(metric -> Double.isFinite(tolerance(old, result, metric)));
+        for (var metric : comparedMetrics.toList()) {
             var change = change(old, result, metric, tolerances.of(metric));
             if (change.verdict() == Verdict.REGRESSED) {
                 regressions.add(change.describe(metric.name()));
@@ -90,6 +86,7 @@ public final class Baseline {
                 notes.add(metric.name() + " is " + change.verdict().text);
             }
         }
+
         var settings = ChangedSetting.between(old, result);
         if (!regressions.isEmpty()) {
             regressions.add(0, ChangedSetting.describe(settings));
@@ -97,10 +94,10 @@ public final class Baseline {
         } else if (!settings.isEmpty()) {
             notes.add(ChangedSetting.describe(settings));
         }
-        notes.forEach(note -> comparison
-                .notes()
-                .computeIfAbsent(note, any -> new ArrayList<>())
-                .add(result.name()));
+        for (String note : notes) {
+            comparison.notes().computeIfAbsent(note, any -> new ArrayList<>()).add(result.name());
+        }
+
         if (result.outcome() == Status.PASSED && !old.failures().isEmpty()) {
             comparison.fixed().add(result.name());
         }
@@ -109,15 +106,25 @@ public final class Baseline {
         }
     }
 
+    private static Optional<String> describeNewFailures(ScenarioResult old, ScenarioResult result) {
+        var seeds = new TreeSet<>(result.failedSeeds());
+        old.failedSeeds().forEach(seeds::remove);
+        if (seeds.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(Amounts.count(seeds.size(), "new failure") + ", first with seed " + seeds.first()
+                + "; in the baseline, " + old.outcomes());
+    }
+
     /** Describes the single operations of a kind that have regressed. */
     private List<String> slowerOperations(ScenarioResult old, ScenarioResult result, Metric kind) {
         var lines = new ArrayList<String>();
-        for (var now : result.operations()) {
-            var metric = now.metric();
+        for (var operation : result.operations()) {
+            var metric = operation.metric();
             if (metric.name().equals(kind.name())) {
                 old.operations().stream()
                         .filter(before -> before.metric().equals(metric))
-                        .map(before -> new RegressionRule(metric, old, before.values(), result, now.values()))
+                        .map(before -> new RegressionRule(metric, old, before.values(), result, operation.values()))
                         .map(rule -> rule.judge(tolerances.of(kind), Noise.SINGLE_OPERATION))
                         .filter(change -> change.verdict() == Verdict.REGRESSED)
                         .forEach(change -> lines.add(change.describe(metric.description())));
@@ -147,10 +154,16 @@ public final class Baseline {
     List<Metric> notablyChanged(ScenarioResult result) {
         var old = find(result).orElse(result);
         return result.measured()
-                .filter(metric -> change(result, metric).verdict() == Verdict.REGRESSED
-                        || (metric.name().matches(OVERALL)
-                                && (isWorse(old, result, metric) || isWorse(result, old, metric))))
+                .filter(metric ->
+                        change(result, metric).verdict() == Verdict.REGRESSED || differsOverall(old, result, metric))
                 .toList();
+    }
+
+    private static boolean differsOverall(ScenarioResult old, ScenarioResult result, Metric metric) {
+        if (!metric.name().matches(OVERALL_METRICS)) {
+            return false;
+        }
+        return isWorse(old, result, metric) || isWorse(result, old, metric);
     }
 
     private static boolean isWorse(ScenarioResult from, ScenarioResult to, Metric metric) {
@@ -159,10 +172,10 @@ public final class Baseline {
 
     /** Finds a scenario by its file, or else by its name, because the baseline may come from another directory. */
     private Optional<ScenarioResult> find(ScenarioResult result) {
-        return earlier.stream()
+        return scenarios.stream()
                 .filter(old -> old.file().equals(result.file()) && old.variant().equals(result.variant()))
                 .findFirst()
-                .or(() -> earlier.stream()
+                .or(() -> scenarios.stream()
                         .filter(old -> old.name().equals(result.name()) && !files.contains(old.file()))
                         .findFirst());
     }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -21,23 +22,26 @@ public final class Boundary {
 
     /** Describes trials in ascending order: {@code count 1 to 3 pass; 4 fails (...)}. The passing values need not be adjacent. */
     public static String of(String quantity, List<Trial> trials) {
-        var passing = new StringJoiner(", ");
+        var passingRanges = new StringJoiner(", ");
         var reasons = new StringBuilder();
-        int first = 0;
+        int rangeStart = 0;
         for (int i = 0; i < trials.size(); i++) {
             var trial = trials.get(i);
-            if (passes(trials, i) && !passes(trials, i + 1)) {
-                passing.add((first < i ? trials.get(first).value + " to " : "") + trial.value);
-            } else if (!passes(trials, i)) {
-                first = i + 1;
-                reasons.append(passes(trials, i - 1) || passes(trials, i + 1) ? reason(trial) : "");
+            if (!passes(trials, i)) {
+                rangeStart = i + 1;
+                boolean isNextToPass = passes(trials, i - 1) || passes(trials, i + 1);
+                reasons.append(isNextToPass ? reason(trial) : "");
+            } else if (!passes(trials, i + 1)) {
+                passingRanges.add((rangeStart < i ? trials.get(rangeStart).value + " to " : "") + trial.value);
             }
         }
-        long passed = trials.stream().filter(trial -> trial.failure.isEmpty()).count();
-        if (passed == 0) {
+
+        long passCount =
+                trials.stream().filter(trial -> trial.failure.isEmpty()).count();
+        if (passCount == 0) {
             return quantity + ": no value passes" + reasonsAtEnds(trials);
         }
-        return quantity + " " + passing + (passed == 1 ? " passes" : " pass")
+        return quantity + " " + passingRanges + (passCount == 1 ? " passes" : " pass")
                 + (reasons.isEmpty() ? "; no value fails" : reasons);
     }
 
@@ -55,47 +59,71 @@ public final class Boundary {
 
     /** Returns a sentence for each combination of the other keys of an experiment, if it varies a quantity and has a bound or a failure. */
     static List<String> of(ResultTable table) {
-        var rows = table.rows;
-        var axis = table.keys.stream()
-                .map(key -> KeyAxis.of(
-                        key,
-                        rows.stream()
-                                .map(row -> row.variant().getOrDefault(key, ""))
-                                .distinct()
-                                .toList()))
-                .filter(candidate -> candidate.numbers().size() > 1)
-                .max(Comparator.comparingInt(candidate -> candidate.numbers().size()))
-                .orElse(null);
-        boolean isQuestion = rows.stream()
-                .anyMatch(row -> !row.bounds().isEmpty() || !row.failures().isEmpty());
-        boolean isDecided =
-                rows.stream().allMatch(row -> row.outcome() == Status.PASSED || row.outcome() == Status.FAILED);
-        if (axis == null || table.suite.isSuite() || !isQuestion || !isDecided) {
+        var axis = searchAxis(table);
+        if (axis.isEmpty() || !isDecidedSearch(table)) {
             return List.of();
         }
+        var sentences = new ArrayList<String>();
+        searches(table, axis.get())
+                .forEach((quantity, trials) -> sentences.add(of(quantity, List.copyOf(trials.values()))));
+        caveats(table.rows)
+                .forEach((text, variants) -> sentences.add("But " + text + " with " + String.join(", ", variants)));
+        return sentences;
+    }
+
+    /** Returns the numeric key with the most values. */
+    private static Optional<KeyAxis> searchAxis(ResultTable table) {
+        return table.keys.stream()
+                .map(key -> KeyAxis.of(key, distinctValues(table.rows, key)))
+                .filter(axis -> axis.numbers().size() > 1)
+                .max(Comparator.comparingInt(axis -> axis.numbers().size()));
+    }
+
+    private static List<String> distinctValues(List<ScenarioResult> rows, String key) {
+        return rows.stream()
+                .map(row -> row.variant().getOrDefault(key, ""))
+                .distinct()
+                .toList();
+    }
+
+    private static boolean isDecidedSearch(ResultTable table) {
+        boolean hasCriterion = table.rows.stream()
+                .anyMatch(row -> !row.bounds().isEmpty() || !row.failures().isEmpty());
+        boolean isDecided =
+                table.rows.stream().allMatch(row -> row.outcome() == Status.PASSED || row.outcome() == Status.FAILED);
+        return !table.suite.isSuite() && hasCriterion && isDecided;
+    }
+
+    /** Groups the rows by the values of the other keys, and sorts the trials of each group along the axis. */
+    private static Map<String, SortedMap<Double, Trial>> searches(ResultTable table, KeyAxis axis) {
         var searches = new LinkedHashMap<String, SortedMap<Double, Trial>>();
-        for (var row : rows) {
-            var others = new LinkedHashMap<>(row.variant());
-            var value = Objects.requireNonNull(others.remove(axis.name()));
+        for (var row : table.rows) {
+            var otherKeys = new LinkedHashMap<>(row.variant());
+            var value = Objects.requireNonNull(otherKeys.remove(axis.name()));
             var prefix = new StringBuilder();
-            others.forEach((key, other) -> prefix.append(table.heading(key) + " " + other + ": "));
+            otherKeys.forEach((key, otherValue) -> prefix.append(table.heading(key) + " " + otherValue + ": "));
             var failure = row.failures().stream()
                     .findFirst()
                     .map(first -> first.missedBound().orElse(first.summary()));
             searches.computeIfAbsent(prefix + table.heading(axis.name()), any -> new TreeMap<>())
                     .put(axis.numbers().get(axis.values().indexOf(value)), new Trial(value, failure));
         }
-        var sentences = new ArrayList<String>();
-        searches.forEach((quantity, trials) -> sentences.add(of(quantity, List.copyOf(trials.values()))));
-        var doubts = new LinkedHashMap<String, List<String>>();
+        return searches;
+    }
+
+    /** Returns the consequences of the warnings of passing rows, each with the variants that it affects. */
+    private static Map<String, List<String>> caveats(List<ScenarioResult> rows) {
+        var caveats = new LinkedHashMap<String, List<String>>();
         for (var row : rows) {
+            if (!row.failures().isEmpty()) {
+                continue;
+            }
+            String variant = String.join(" ", row.variant().values());
             row.warnings().stream()
-                    .filter(any -> row.failures().isEmpty())
                     .flatMap(warning -> warning.consequence().stream())
-                    .forEach(text -> doubts.computeIfAbsent(text, any -> new ArrayList<>())
-                            .add(String.join(" ", row.variant().values())));
+                    .forEach(text -> caveats.computeIfAbsent(text, any -> new ArrayList<>())
+                            .add(variant));
         }
-        doubts.forEach((text, values) -> sentences.add("But " + text + " with " + String.join(", ", values)));
-        return sentences;
+        return caveats;
     }
 }

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 
 /** A dotted key of a scenario that differs between two results, and its value in each result that has the key. */
 public record ChangedSetting(String key, Optional<String> first, Optional<String> second) {
-    private static final int SHOWN = 8;
+    private static final int LISTED_MAX = 8;
 
     /** Returns the settings that differ, in the order of the files. */
     public static List<ChangedSetting> between(ScenarioResult old, ScenarioResult result) {
@@ -33,9 +33,10 @@ public record ChangedSetting(String key, Optional<String> first, Optional<String
         if (settings.isEmpty()) {
             return "No setting differs";
         }
-        String omitted = settings.size() > SHOWN ? ", and " + (settings.size() - SHOWN) + " more in the JSON" : "";
+        String omitted =
+                settings.size() > LISTED_MAX ? ", and " + (settings.size() - LISTED_MAX) + " more in the JSON" : "";
         return settings.stream()
-                .limit(SHOWN)
+                .limit(LISTED_MAX)
                 .map(setting ->
                         setting.key + " from " + setting.first.orElse("none") + " to " + setting.second.orElse("none"))
                 .collect(Collectors.joining(", ", "Settings that differ: ", omitted));

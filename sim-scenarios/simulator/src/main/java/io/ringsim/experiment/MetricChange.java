@@ -8,6 +8,9 @@ import java.util.function.Function;
 
 /** The mean of a metric in a baseline and in a later result, where they have the metric. */
 public record MetricChange(Metric metric, Optional<Double> first, Optional<Double> second, Verdict verdict) {
+    /** A smaller change would be printed as 0%. */
+    private static final double MIN_VISIBLE_PERCENT = 0.05;
+
     /** The judgement of a change. */
     public enum Verdict {
         /** The metric is not compared, or is not worse by more than its tolerance. */
@@ -46,7 +49,7 @@ public record MetricChange(Metric metric, Optional<Double> first, Optional<Doubl
 
     /** Formats the change with its sign and unit, or returns an empty string if it is missing or negligible. */
     String absoluteText() {
-        return percent().isPresent() && percentText().isEmpty() ? "" : signed(absolute(), this::amount);
+        return percent().isPresent() && percentText().isEmpty() ? "" : formatSigned(absolute(), this::amount);
     }
 
     private String amount(double value) {
@@ -55,17 +58,18 @@ public record MetricChange(Metric metric, Optional<Double> first, Optional<Doubl
 
     /** Formats the relative change, or returns an empty string if that is missing or would round to zero. */
     String percentText() {
-        return signed(
-                percent().filter(percent -> Math.abs(percent) >= 0.05), percent -> Amounts.decimal(percent, 1) + "%");
+        return formatSigned(
+                percent().filter(percent -> Math.abs(percent) >= MIN_VISIBLE_PERCENT),
+                percent -> Amounts.decimal(percent, 1) + "%");
     }
 
     /** Describes a change that has both values: {@code streamed changed from 2 MiB to 3 MiB (+1 MiB, +50%)}. */
     String describe(String subject) {
         return subject + " changed from " + firstText() + " to " + metric.format(second.orElseThrow()) + " ("
-                + signed(absolute(), this::amount) + (percentText().isEmpty() ? "" : ", " + percentText()) + ")";
+                + formatSigned(absolute(), this::amount) + (percentText().isEmpty() ? "" : ", " + percentText()) + ")";
     }
 
-    private static String signed(Optional<Double> change, Function<Double, String> format) {
+    private static String formatSigned(Optional<Double> change, Function<Double, String> format) {
         return change.filter(value -> value != 0)
                 .map(value -> (value < 0 ? "-" : "+") + format.apply(Math.abs(value)))
                 .orElse("");

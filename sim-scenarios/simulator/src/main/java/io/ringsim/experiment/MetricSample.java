@@ -27,10 +27,8 @@ public record MetricSample(Metric metric, SampleMean summary, Map<Long, Double> 
     /** Returns the samples of the metrics that every one of the seeds has. */
     static List<MetricSample> ofCommon(Map<Long, Map<Metric, Double>> bySeed) {
         var samples = new ArrayList<MetricSample>();
-        for (var metric : bySeed.values().stream()
-                .findFirst()
-                .orElse(Collections.emptyMap())
-                .keySet()) {
+        Map<Metric, Double> firstRun = bySeed.values().stream().findFirst().orElse(Collections.emptyMap());
+        for (var metric : firstRun.keySet()) {
             var values = valuesOf(metric, bySeed);
             if (values.size() == bySeed.size()) {
                 samples.add(new MetricSample(metric, SampleMean.of(statistics(values.values())), values));

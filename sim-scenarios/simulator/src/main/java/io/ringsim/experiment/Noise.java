@@ -77,9 +77,8 @@ final class Noise {
         if (requests > 0 && quantile(metric) > 0) {
             return PERCENTILE_ERRORS * value * relativeError(metric, result, seed, requests);
         }
-        if (requests > 0
-                && TABLE.statisticOf(metric).orElseThrow()
-                        == STALE_RATE) { // its denominator is the reads, not all requests
+        if (requests > 0 && TABLE.statisticOf(metric).orElseThrow() == STALE_RATE) {
+            // The denominator of this rate is the reads, not all requests.
             return COUNT_ERRORS * value / Math.sqrt(Math.max(1, sibling(metric, STALE_READS, result, seed)));
         }
         if (requests > 0 && metric.unit() == Metric.Unit.PERCENT) {
@@ -130,13 +129,13 @@ final class Noise {
      * distribution through the median and the next higher percentile.
      */
     private static double relativeError(Metric metric, ScenarioResult result, long seed, double requests) {
-        var higher = Stream.of(RequestStatistic.values())
+        var higherPercentile = Stream.of(RequestStatistic.values())
                 .filter(statistic -> statistic.quantile() > quantile(metric))
                 .findFirst()
                 .orElse(P999);
         double median = sibling(metric, P50, result, seed);
-        double spread = median > 0 ? Math.log(sibling(metric, higher, result, seed) / median) : 0;
-        double sigma = spread / NORMAL.inverseCumulativeProbability(higher.quantile());
+        double spread = median > 0 ? Math.log(sibling(metric, higherPercentile, result, seed) / median) : 0;
+        double sigma = spread / NORMAL.inverseCumulativeProbability(higherPercentile.quantile());
         double quantile = quantile(metric);
         double density = NORMAL.density(NORMAL.inverseCumulativeProbability(quantile));
         return sigma * Math.sqrt(quantile * (1 - quantile) / requests) / density;

@@ -37,7 +37,7 @@ final class RegressionRule {
                     : Optional.of(statistics().getMean());
         }
 
-        Side only(Set<Long> seeds) {
+        Side restrictedTo(Set<Long> seeds) {
             var selected = new TreeMap<>(values);
             selected.keySet().retainAll(seeds);
             return new Side(result, selected);
@@ -53,8 +53,8 @@ final class RegressionRule {
             Metric metric, ScenarioResult old, Map<Long, Double> from, ScenarioResult result, Map<Long, Double> to) {
         this.metric = metric;
         isPaired = !Collections.disjoint(from.keySet(), to.keySet());
-        before = new Side(old, from).only(isPaired ? to.keySet() : from.keySet());
-        after = new Side(result, to).only(isPaired ? from.keySet() : to.keySet());
+        before = new Side(old, from).restrictedTo(isPaired ? to.keySet() : from.keySet());
+        after = new Side(result, to).restrictedTo(isPaired ? from.keySet() : to.keySet());
     }
 
     /**
@@ -67,11 +67,11 @@ final class RegressionRule {
     }
 
     /** Judges with a given lower bound of the noise. */
-    MetricChange judge(double tolerance, double leastNoise) {
-        return new MetricChange(metric, before.mean(), after.mean(), verdict(tolerance, leastNoise));
+    MetricChange judge(double tolerance, double minNoise) {
+        return new MetricChange(metric, before.mean(), after.mean(), verdict(tolerance, minNoise));
     }
 
-    private Verdict verdict(double tolerance, double leastNoise) {
+    private Verdict verdict(double tolerance, double minNoise) {
         if (before.values.isEmpty() || after.values.isEmpty()) {
             return Verdict.ACCEPTED;
         }
@@ -81,10 +81,10 @@ final class RegressionRule {
         if (Double.isInfinite(tolerance) || !exceeds(before, after, tolerance, 0)) {
             return Verdict.ACCEPTED;
         }
-        double noise = Math.max(leastNoise, withinRuns(before, after));
+        double noise = Math.max(minNoise, noiseWithinRuns(before, after));
         // The t-test has no power with two or three seeds, and must not hide what each of them shows by itself.
         if (!isPaired || !regressesInEverySeed(tolerance)) {
-            noise = Math.max(noise, isPaired ? betweenPairs() : betweenSeeds());
+            noise = Math.max(noise, isPaired ? pairedMargin() : unpairedMargin());
         }
         return exceeds(before, after, tolerance, noise) ? Verdict.REGRESSED : Verdict.WITHIN_NOISE;
     }
@@ -104,7 +104,7 @@ final class RegressionRule {
         for (long seed : before.values.keySet()) {
             var from = new Side(before.result, Collections.singletonMap(seed, before.value(seed)));
             var to = new Side(after.result, Collections.singletonMap(seed, after.value(seed)));
-            if (!exceeds(from, to, tolerance, withinRuns(from, to))) {
+            if (!exceeds(from, to, tolerance, noiseWithinRuns(from, to))) {
                 return false;
             }
         }
@@ -112,7 +112,7 @@ final class RegressionRule {
     }
 
     /** Returns the noise that the single runs give the difference of the means. It shrinks with the number of seeds. */
-    private double withinRuns(Side from, Side to) {
+    private double noiseWithinRuns(Side from, Side to) {
         double squares = 0;
         for (var side : List.of(from, to)) {
             for (long seed : side.values.keySet()) {
@@ -123,27 +123,28 @@ final class RegressionRule {
     }
 
     /** Returns the margin of the paired t-test. What a seed decides on both sides, such as its tokens, cancels out. */
-    private double betweenPairs() {
+    private double pairedMargin() {
         var differences = new SummaryStatistics();
         before.values.forEach((seed, value) -> differences.addValue(after.value(seed) - value));
         return margin(differences.getN() - 1, differences.getVariance() / (double) differences.getN());
     }
 
     /** Returns the margin of the two-sample t-test with pooled variance. */
-    private double betweenSeeds() {
+    private double unpairedMargin() {
         var from = before.statistics();
         var to = after.statistics();
-        long freedom = from.getN() + to.getN() - 2;
-        if (freedom == 0) {
+        long degreesOfFreedom = from.getN() + to.getN() - 2;
+        if (degreesOfFreedom == 0) {
             return BETWEEN_SEEDS * from.getMean();
         }
-        double pooled = (from.getSecondMoment() + to.getSecondMoment()) / (double) freedom;
-        return margin(freedom, pooled / (double) from.getN() + pooled / (double) to.getN());
+        double pooledVariance = (from.getSecondMoment() + to.getSecondMoment()) / (double) degreesOfFreedom;
+        return margin(degreesOfFreedom, pooledVariance / (double) from.getN() + pooledVariance / (double) to.getN());
     }
 
-    private static double margin(long freedom, double variance) {
-        return freedom == 0
+    private static double margin(long degreesOfFreedom, double variance) {
+        return degreesOfFreedom == 0
                 ? 0
-                : new TDistribution((double) freedom).inverseCumulativeProbability(CONFIDENCE) * Math.sqrt(variance);
+                : new TDistribution((double) degreesOfFreedom).inverseCumulativeProbability(CONFIDENCE)
+                        * Math.sqrt(variance);
     }
 }

@@ -27,7 +27,11 @@ import java.util.zip.GZIPOutputStream;
  * fingerprint of the scenario and the build. A file that is damaged or has another fingerprint is not used.
  */
 public final class ResultStore {
-    private static final WireCodec CODEC = new WireCodec(1 << 28);
+    private static final int MAX_RESULT_BYTES = 1 << 28;
+    private static final WireCodec CODEC = new WireCodec(MAX_RESULT_BYTES);
+
+    /** The system properties that can change a result. Those that only affect the terminal or logging are excluded. */
+    private static final String RELEVANT_PROPERTIES = "(akka|config|ringsim)\\.(?!std(out|err)\\.tty|columns|log$).*";
 
     private final Path folder;
     private final byte[] fingerprint;
@@ -45,7 +49,7 @@ public final class ResultStore {
     public static String build() {
         var parts = new TreeSet<>(List.of(Runtime.version().toString(), PluginJars.fingerprint()));
         System.getProperties().stringPropertyNames().stream()
-                .filter(name -> name.matches("(akka|config|ringsim)\\.(?!std(out|err)\\.tty|columns|log$).*"))
+                .filter(name -> name.matches(RELEVANT_PROPERTIES))
                 .forEach(name -> parts.add(name + "=" + System.getProperty(name)));
         Stream.of(System.getProperty("java.class.path", "").split(File.pathSeparator, -1))
                 .map(Path::of)

@@ -26,10 +26,12 @@ public final class ResultTable {
     private static final int MAX_OF_A_KIND = 2;
 
     /** The factor by which two means must differ to be worth a column. */
-    private static final double NOTABLE = 1.02;
+    private static final double NOTABLE_RATIO = 1.02;
 
     /** From this percentage, disks are shown in percent, and the scenarios of a suite with the fullest first. */
     private static final double NOTABLE_FULLNESS = 10;
+
+    private static final int MIN_HEADING_LENGTH = 5;
 
     private final String diskColumn;
     final SuiteResult suite;
@@ -83,27 +85,31 @@ public final class ResultTable {
     /** Returns the few metrics that fit a table and are informative. */
     private List<Metric> mainMetrics() {
         if (suite.isSuite()) {
-            return named("operations.duration", diskColumn, "streamed", "clients.p99", "clients.error_rate");
+            return metricsMatching("operations.duration", diskColumn, "streamed", "clients.p99", "clients.error_rate");
         }
-        var main = new ArrayList<>(durations());
-        rows.forEach(row -> row.bounds().forEach(bound -> main.addAll(named(bound.column()))));
-        main.addAll(named(diskColumn));
-        main.addAll(clients());
-        var unlessZero = named("streamed", "under_replicated", "clients.stale_reads", "*.drain_time");
-        unlessZero.stream().filter(metric -> Collections.max(means(metric)) > 0).forEach(main::add);
-        named("balance", "clients.throughput").stream().filter(this::differs).forEach(main::add);
+        var mainMetrics = new ArrayList<>(durationMetrics());
+        rows.forEach(row -> row.bounds().forEach(bound -> mainMetrics.addAll(metricsMatching(bound.column()))));
+        mainMetrics.addAll(metricsMatching(diskColumn));
+        mainMetrics.addAll(clientMetrics());
+        metricsMatching("streamed", "under_replicated", "clients.stale_reads", "*.drain_time").stream()
+                .filter(this::hasPositiveMean)
+                .forEach(mainMetrics::add);
+        metricsMatching("balance", "clients.throughput").stream()
+                .filter(this::differs)
+                .forEach(mainMetrics::add);
         if (isPlain()) {
-            baseline.ifPresent(earlier -> main.addAll(earlier.notablyChanged(rows.get(0))));
+            baseline.ifPresent(earlier -> mainMetrics.addAll(earlier.notablyChanged(rows.get(0))));
         }
+
         var byName = new LinkedHashMap<String, Metric>();
-        main.forEach(metric -> byName.putIfAbsent(metric.name(), metric));
-        return main.isEmpty() ? named("run_time") : List.copyOf(byName.values());
+        mainMetrics.forEach(metric -> byName.putIfAbsent(metric.name(), metric));
+        return mainMetrics.isEmpty() ? metricsMatching("run_time") : List.copyOf(byName.values());
     }
 
     /** Returns the duration of each kind of operation if there are few, and their total unless it repeats the first. */
-    private List<Metric> durations() {
+    private List<Metric> durationMetrics() {
         var kinds = metrics.stream().filter(MetricSelection::isOperation).toList();
-        var total = named("operations.duration");
+        var total = metricsMatching("operations.duration");
         if (kinds.isEmpty() || kinds.size() > MAX_OF_A_KIND) {
             return total;
         }
@@ -112,24 +118,23 @@ public final class ResultTable {
     }
 
     /** Returns latencies and error rates: of each step if the rows have the same few steps, or else of the whole run. */
-    private List<Metric> clients() {
-        var steps = named("clients.during.*.p99");
+    private List<Metric> clientMetrics() {
+        var steps = metricsMatching("clients.during.*.p99");
         boolean areShared = steps.stream().allMatch(step -> means(step).size() == rows.size());
         if (areShared && !steps.isEmpty() && steps.size() <= MAX_OF_A_KIND) {
-            var during = new ArrayList<>(steps);
-            named("clients.during.*.error_rate").stream()
-                    .filter(metric -> Collections.max(means(metric)) > 0)
-                    .forEach(during::add);
-            named("clients.error_rate").stream()
-                    .filter(any -> during.size() == steps.size())
-                    .forEach(during::add);
-            return during;
+            var errorRates = metricsMatching("clients.during.*.error_rate").stream()
+                    .filter(this::hasPositiveMean)
+                    .toList();
+            var columns = new ArrayList<>(steps);
+            columns.addAll(errorRates.isEmpty() ? metricsMatching("clients.error_rate") : errorRates);
+            return columns;
         }
         String levels = "clients.level.*.error_rate";
-        return named("clients.p99", named(levels).size() == MAX_OF_A_KIND ? levels : "clients.error_rate");
+        return metricsMatching(
+                "clients.p99", metricsMatching(levels).size() == MAX_OF_A_KIND ? levels : "clients.error_rate");
     }
 
-    private List<Metric> named(String... patterns) {
+    private List<Metric> metricsMatching(String... patterns) {
         return new MetricSelection(List.of(patterns)).orAll(metrics);
     }
 
@@ -141,8 +146,12 @@ public final class ResultTable {
                 .toList();
     }
 
+    private boolean hasPositiveMean(Metric metric) {
+        return Collections.max(means(metric)) > 0;
+    }
+
     private boolean differs(Metric metric) {
-        return rows.size() == 1 || Collections.max(means(metric)) > NOTABLE * Collections.min(means(metric));
+        return rows.size() == 1 || Collections.max(means(metric)) > NOTABLE_RATIO * Collections.min(means(metric));
     }
 
     /** Returns the patterns of {@code --metric} and {@code --tolerance} for which no run has a value. */
@@ -180,7 +189,7 @@ public final class ResultTable {
         for (var metric : shown) {
             table = table.number(title(metric), row -> row.format(metric));
             if (baseline.isPresent()) {
-                table = table.text("Change", row -> brief(change(row, metric)))
+                table = table.text("Change", row -> changeText(change(row, metric)))
                         .html((row, text) -> cell(change(row, metric), text));
             }
         }
@@ -216,7 +225,7 @@ public final class ResultTable {
         return baseline.orElseThrow().change(row, metric);
     }
 
-    private static String brief(MetricChange change) {
+    private static String changeText(MetricChange change) {
         String amount = change.percent().isPresent() ? change.percentText() : change.absoluteText();
         return switch (change.verdict()) {
             case ACCEPTED -> amount;
@@ -261,6 +270,6 @@ public final class ResultTable {
         long uses = keys.stream()
                 .filter(other -> ("." + other).endsWith("." + last))
                 .count();
-        return last.length() > 4 && uses <= 1 ? last : key;
+        return last.length() >= MIN_HEADING_LENGTH && uses <= 1 ? last : key;
     }
 }

@@ -138,7 +138,7 @@ public final class ResultsPage {
         var labels = table.labels()
                 .text("Runs", this::outcomes)
                 .html((row, text) -> element("td")
-                        .add(element("a", style(passed(row), row.warnings()))
+                        .add(element("a", style(hasPassed(row), row.warnings()))
                                 .with("href", target(row))
                                 .text(text)));
         return HtmlTable.of(
@@ -146,13 +146,13 @@ public final class ResultsPage {
     }
 
     private Element runs(ScenarioResult row) {
-        var seeds = new TreeSet<>(row.storedSeeds());
-        seeds.addAll(row.reports().keySet());
+
         var details = element("details")
-                .with("id", id(row))
+                .with("id", anchor(row))
                 .add(element("summary")
                         .text(row.name() + ": ")
-                        .add(element("span", style(passed(row), row.warnings())).text(outcomes(row))))
+                        .add(element("span", style(hasPassed(row), row.warnings()))
+                                .text(outcomes(row))))
                 .add(element("p").text(table.isPlain() ? "" : row.description()));
         long finished = row.finished();
         if (row.storedSeeds().size() < finished) {
@@ -165,6 +165,13 @@ public final class ResultsPage {
                     .text("To write the report of a seed without a link, run ")
                     .add(element("code").text(row.command() + " --seed N")));
         }
+        details = details.add(runTable(row));
+        return table.isPlain() || !hasPassed(row) ? details.with("open", "open") : details;
+    }
+
+    private Element runTable(ScenarioResult row) {
+        var seeds = new TreeSet<>(row.storedSeeds());
+        seeds.addAll(row.reports().keySet());
         var runs = DataTable.of(List.copyOf(seeds))
                 .text("Run", seed -> "seed " + seed)
                 .html((seed, text) -> element("td").add(link(report(row, seed), text)))
@@ -176,13 +183,12 @@ public final class ResultsPage {
             runs = runs.number(
                     table.title(metric), seed -> values.containsKey(seed) ? metric.format(values.get(seed)) : "-");
         }
-        details = details.add(HtmlTable.of(Amounts.count(seeds.size(), "run"), runs));
-        return table.isPlain() || !passed(row) ? details.with("open", "open") : details;
+        return HtmlTable.of(Amounts.count(seeds.size(), "run"), runs);
     }
 
     /** A suite is plotted by scenario, and an experiment by its keys. */
     private Plots plots() {
-        var variants = table.rows.stream().map(this::plotted).toList();
+        var variants = table.rows.stream().map(this::plottedVariant).toList();
         var names = suite.isSuite() ? List.of("scenario") : table.keys;
         var axes = new ArrayList<KeyAxis>();
         for (String name : names) {
@@ -193,26 +199,9 @@ public final class ResultsPage {
         return new Plots(axes, metrics, table.shown.size(), variants);
     }
 
-    private PlottedVariant plotted(ScenarioResult row) {
-        boolean isLarge = (long) row.storedSeeds().size() * table.rows.size() * metrics.size() > MAX_RUN_VALUES;
+    private PlottedVariant plottedVariant(ScenarioResult row) {
         var means = new TreeMap<Integer, PlottedMean>();
-        for (var sample : row.samples()) {
-            var values = new TreeMap<Long, Float>();
-            if (!isLarge || table.shown.contains(sample.metric())) {
-                sample.values().forEach((seed, value) -> values.put(seed, value.floatValue()));
-            }
-            var mean = sample.summary();
-            String text = mean.format(sample.metric(), row.finished()).replace("+/-", "±");
-            var baseline = table.baseline.flatMap(
-                    earlier -> earlier.change(row, sample.metric()).first());
-            var bounds = row.bounds().stream()
-                    .filter(bound -> bound.column().equals(sample.metric().column()))
-                    .flatMap(bound -> bound.values().stream())
-                    .toList();
-            means.put(
-                    metrics.indexOf(sample.metric()),
-                    new PlottedMean(mean.mean(), mean.ci95(), text, values, baseline, bounds));
-        }
+        row.samples().forEach(sample -> means.put(metrics.indexOf(sample.metric()), plottedMean(row, sample)));
         var runs = row.storedSeeds().stream()
                 .map(seed -> new PlottedRun(Long.toString(seed), row.outcomeOf(seed), report(row, seed)))
                 .toList();
@@ -222,13 +211,32 @@ public final class ResultsPage {
         return new PlottedVariant(labels, row.outcomes(), row.outcome() == Status.PASSED, target(row), means, runs);
     }
 
+    private PlottedMean plottedMean(ScenarioResult row, MetricSample sample) {
+        Metric metric = sample.metric();
+        boolean isLarge = (long) row.storedSeeds().size() * table.rows.size() * metrics.size() > MAX_RUN_VALUES;
+        var values = new TreeMap<Long, Float>();
+        if (!isLarge || table.shown.contains(metric)) {
+            sample.values().forEach((seed, value) -> values.put(seed, value.floatValue()));
+        }
+
+        var mean = sample.summary();
+        String text = mean.format(metric, row.finished()).replace("+/-", "±");
+        var baseline =
+                table.baseline.flatMap(earlier -> earlier.change(row, metric).first());
+        var bounds = row.bounds().stream()
+                .filter(bound -> bound.column().equals(metric.column()))
+                .flatMap(bound -> bound.values().stream())
+                .toList();
+        return new PlottedMean(mean.mean(), mean.ci95(), text, values, baseline, bounds);
+    }
+
     /** Returns the link to the report of a single run, or else to the list of runs. */
     private String target(ScenarioResult row) {
         boolean isSingle = row.runs() == 1 && row.reports().size() == 1;
-        return isSingle ? root + row.reports().values().iterator().next() : "#" + id(row);
+        return isSingle ? root + row.reports().values().iterator().next() : "#" + anchor(row);
     }
 
-    private String id(ScenarioResult row) {
+    private String anchor(ScenarioResult row) {
         return "variant-" + table.rows.indexOf(row);
     }
 
@@ -249,7 +257,7 @@ public final class ResultsPage {
         return (suite.status(row) == Status.REGRESSED ? "regressed" : row.outcomes()) + warnings;
     }
 
-    private boolean passed(ScenarioResult row) {
+    private boolean hasPassed(ScenarioResult row) {
         return suite.status(row) == Status.PASSED;
     }
 

@@ -58,7 +58,6 @@ public record ScenarioResult(
         Duration wallTime,
         String command,
         List<Failure> failures,
-
         Map<String, Double> metrics,
         Map<Long, String> reports,
         String scenario,
@@ -85,7 +84,12 @@ public record ScenarioResult(
         PASSED
     }
 
-    /** The seeds that ended in the same way without passing, with the {@link RunResult#summary}, the reason and the replay command of the first. {@code missedBound} is the missed bound on a metric and its value; empty for other failures. */
+    /**
+     * The seeds that ended in the same way without passing. All texts and commands are those of the first seed.
+     *
+     * @param summary the {@link RunResult#summary}
+     * @param missedBound the missed bound on a metric, and the metric's value; empty for other failures
+     */
     public record Failure(
             Status outcome,
             String summary,
@@ -107,17 +111,11 @@ public record ScenarioResult(
      */
     public static ScenarioResult of(VariantResult result, Path out, int variants) {
         var folder = result.folder();
-        var failures = new ArrayList<Failure>();
-        for (var group : result.totals().failures()) {
-            var first = group.first();
-            if (!isInterrupted(first)) {
-                var saved = folder.holds(first) ? Optional.of(folder.run(first.seed())) : Optional.<Path>empty();
-                failures.add(failure(group, folder.replay(first), saved));
-            }
-        }
+        List<Failure> failures = failuresOf(result);
         long notRun = folder.seeds().count()
                 - result.totals().count(RunResult.Verdict.PASSED)
                 - failures.stream().mapToLong(failure -> failure.seeds().size()).sum();
+
         var values = new TreeMap<Long, Map<Metric, Double>>();
         var operations = new TreeMap<Long, Map<Metric, Double>>();
         result.runs()
@@ -128,21 +126,14 @@ public record ScenarioResult(
                     operations.put(run.seed(), singleOperations(run));
                 });
         var samples = MetricSample.of(result.means(), values);
-        var settings =
-                ChangedSetting.valuesOf(ScenarioWriter.toTree(folder.scenario()).located(folder.file()));
+
         var seeds = folder.seeds();
-        settings.put("seed", seeds.first() + (seeds.count() > 1 ? ".." + seeds.last() : ""));
-        var first = result.runs().findFirst();
-        var reports = new TreeMap<Long, String>();
-        result.runs().filter(folder::holds).forEach(run -> {
-            var report = folder.run(run.seed()).resolve("report.html");
-            reports.put(run.seed(), out.toUri().relativize(report.toUri()).toString());
-        });
+        var firstRun = result.runs().findFirst();
         return new ScenarioResult(
                 folder.label(),
                 folder.file(),
                 folder.variant().values(),
-                worst(failures, notRun),
+                worstOutcome(failures, notRun),
                 seeds.first() + ".." + seeds.last(),
                 seeds.count(),
                 notRun,
@@ -150,16 +141,16 @@ public record ScenarioResult(
                 folder.command(),
                 failures,
                 byColumn(samples),
-                reports,
+                reportLinks(result, out),
                 folder.name(),
                 folder.scenario().description(),
                 result.warnings(),
-                settings,
+                settingsOf(folder),
                 List.copyOf(values.keySet()),
                 samples,
                 MetricSample.ofCommon(operations),
-                first.flatMap(ScenarioResult::limitOf),
-                first.map(RunResult::bounds).orElse(List.of()));
+                firstRun.flatMap(ScenarioResult::limitOf),
+                firstRun.map(RunResult::bounds).orElse(List.of()));
     }
 
     /** Summarizes a run folder, whose report is relative to that folder. Results with the same name are compared. */
@@ -175,7 +166,7 @@ public record ScenarioResult(
                 name,
                 name,
                 Collections.emptyMap(),
-                worst(failures, notRun),
+                worstOutcome(failures, notRun),
                 run.seed() + ".." + run.seed(),
                 1,
                 notRun,
@@ -195,11 +186,43 @@ public record ScenarioResult(
                 run.bounds());
     }
 
+    private static List<Failure> failuresOf(VariantResult result) {
+        var folder = result.folder();
+        var failures = new ArrayList<Failure>();
+        for (var group : result.totals().failures()) {
+            var firstRun = group.first();
+            if (!isInterrupted(firstRun)) {
+                var runFolder =
+                        folder.holds(firstRun) ? Optional.of(folder.run(firstRun.seed())) : Optional.<Path>empty();
+                failures.add(failure(group, folder.replay(firstRun), runFolder));
+            }
+        }
+        return failures;
+    }
+
+    private static Map<String, String> settingsOf(VariantFolder folder) {
+        var settings =
+                ChangedSetting.valuesOf(ScenarioWriter.toTree(folder.scenario()).located(folder.file()));
+        var seeds = folder.seeds();
+        settings.put("seed", seeds.first() + (seeds.count() > 1 ? ".." + seeds.last() : ""));
+        return settings;
+    }
+
+    private static Map<Long, String> reportLinks(VariantResult result, Path out) {
+        var folder = result.folder();
+        var links = new TreeMap<Long, String>();
+        result.runs().filter(folder::holds).forEach(run -> {
+            var report = folder.run(run.seed()).resolve("report.html");
+            links.put(run.seed(), out.toUri().relativize(report.toUri()).toString());
+        });
+        return links;
+    }
+
     private static Optional<String> limitOf(RunResult run) {
         return Answer.slowest(run).map(operation -> operation.limits().get(0).brief());
     }
 
-    private static Status worst(List<Failure> failures, long notRun) {
+    private static Status worstOutcome(List<Failure> failures, long notRun) {
         return failures.stream()
                 .map(Failure::outcome)
                 .min(Comparator.naturalOrder())
@@ -240,16 +263,19 @@ public record ScenarioResult(
                 ? Status.ERROR
                 : Status.valueOf(run.outcome().name());
         var explain = Offender.hasExplanation(run) ? folder.map(StoredRun::explain) : Optional.<String>empty();
-        boolean isOfExpectation = run.failure()
-                        .filter(violation -> violation.kind() == ViolationKind.EXPECTATION_NOT_MET)
-                        .isPresent()
-                && run.dataLoss().isEmpty();
-        var missed = run.expectations().stream()
-                .filter(expectation -> isOfExpectation && expectation.failsRun())
+        return new Failure(status, run.summary(), run.reason(), group.seeds(), replay, explain, missedBound(run));
+    }
+
+    private static Optional<String> missedBound(RunResult run) {
+        var failure = run.failure().filter(violation -> violation.kind() == ViolationKind.EXPECTATION_NOT_MET);
+        if (failure.isEmpty() || !run.dataLoss().isEmpty()) {
+            return Optional.empty();
+        }
+        return run.expectations().stream()
+                .filter(RunResult.ExpectationRun::failsRun)
                 .findFirst()
                 .flatMap(run::boundOf)
-                .map(bound -> bound.title() + ": " + run.failure().orElseThrow().message());
-        return new Failure(status, run.summary(), run.reason(), group.seeds(), replay, explain, missed);
+                .map(bound -> bound.title() + ": " + failure.get().message());
     }
 
     List<Long> failedSeeds() {

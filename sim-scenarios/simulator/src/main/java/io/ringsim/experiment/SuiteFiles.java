@@ -46,7 +46,8 @@ public final class SuiteFiles {
     /** Writes the files. {@code variants} has the runs of the suite's scenarios, in the same order. */
     public static void write(Path out, ResultTable table, List<VariantResult> variants) {
         var files = new SuiteFiles(table.suite);
-        try { // FolderFiles.write would fail if concurrent commands shared the directory
+        // FolderFiles.write would fail if concurrent commands shared the directory.
+        try {
             Files.writeString(out.resolve(SuiteResult.FILE), Json.pretty(table.suite));
             Files.writeString(out.resolve(JUNIT), files.junit(variants));
             Files.writeString(out.resolve(SUMMARY), files.summary(table));
@@ -58,7 +59,9 @@ public final class SuiteFiles {
 
     private String junit(List<VariantResult> variants) {
         var suites = new ArrayList<Element>();
-        variants.forEach(variant -> suites.add(testsuite(suite.scenarios().get(suites.size()), variant)));
+        for (int i = 0; i < variants.size(); i++) {
+            suites.add(testsuite(suite.scenarios().get(i), variants.get(i)));
+        }
         for (String name : suite.baseline().map(Baseline.Comparison::missing).orElse(List.of())) {
             suites.add(JunitXml.group(
                     "testsuite",
@@ -94,30 +97,37 @@ public final class SuiteFiles {
 
     private String summary(ResultTable table) {
         var text = new StringBuilder("## " + suite.totals() + "\n\n");
-        table.boundaries().forEach(boundary -> text.append(escaped(boundary) + "\n\n"));
-        suite.notes().forEach(note -> text.append(escaped(note) + "\n\n"));
+        table.boundaries().forEach(boundary -> text.append(escapeMarkdown(boundary) + "\n\n"));
+        suite.notes().forEach(note -> text.append(escapeMarkdown(note) + "\n\n"));
         for (var finding : suite.findings()) {
             // The reader of a job summary has the scenario file, but not the lock file.
             String replay = finding.failure()
                     .map(failure -> "\n" + finding.scenario().command() + " --seed "
                             + failure.seeds().get(0))
                     .orElse("");
-            text.append("### " + escaped(finding.heading()) + "\n\n" + (finding.text() + replay).indent(4) + "\n");
+            text.append(
+                    "### " + escapeMarkdown(finding.heading()) + "\n\n" + (finding.text() + replay).indent(4) + "\n");
         }
-        text.append("| Outcome | Scenario | Runs | ");
-        table.shown.forEach(metric -> text.append(escaped(table.title(metric)) + " | "));
+        return text.append(markdownTable(table)).toString();
+    }
+
+    private String markdownTable(ResultTable table) {
+        var text = new StringBuilder("| Outcome | Scenario | Runs | ");
+        table.shown.forEach(metric -> text.append(escapeMarkdown(table.title(metric)) + " | "));
         text.append("Limited by | Wall time |\n|---|---|---|" + "--:|".repeat(table.shown.size()) + "---|--:|\n");
-        for (var row :
-                table.rows.stream().sorted(Comparator.comparing(suite::status)).toList()) {
-            text.append("| " + RunJson.word(suite.status(row)) + " | " + escaped(row.name()) + " | " + row.outcomes()
-                    + " | ");
+        var worstFirst =
+                table.rows.stream().sorted(Comparator.comparing(suite::status)).toList();
+        for (var row : worstFirst) {
+            text.append("| " + RunJson.word(suite.status(row)) + " | " + escapeMarkdown(row.name()) + " | "
+                    + row.outcomes() + " | ");
             table.shown.forEach(metric -> text.append(row.format(metric) + " | "));
-            text.append(escaped(row.limitedBy().orElse("-")) + " | " + Amounts.duration(row.wallTime()) + " |\n");
+            text.append(
+                    escapeMarkdown(row.limitedBy().orElse("-")) + " | " + Amounts.duration(row.wallTime()) + " |\n");
         }
         return text.toString();
     }
 
-    private static String escaped(String text) {
+    private static String escapeMarkdown(String text) {
         return text.replaceAll("[\\\\`*_<|\\[&~]", "\\\\$0");
     }
 }

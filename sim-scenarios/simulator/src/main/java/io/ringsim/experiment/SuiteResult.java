@@ -13,13 +13,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The results of all scenarios of one command. This is the content of {@code results.json}. */
 public record SuiteResult(
@@ -31,7 +29,7 @@ public record SuiteResult(
     public static final String FILE = "results.json";
 
     private static final String SCHEMA = "ringsim/suite/1";
-    private static final int NAMES_SHOWN = 10;
+    private static final int LISTED_MAX = 10;
 
     /** A failure or the regressions of a scenario, in the words that the terminal, the summary and the page share. */
     public record Finding(
@@ -115,42 +113,53 @@ public record SuiteResult(
     /** Returns the warnings, the scenarios that did not finish, and the differences from the baseline. */
     public List<String> notes() {
         var notes = new ArrayList<String>();
-        // Many warnings of one kind must not hide the other kinds.
-        var kinds = EnumSet.noneOf(WarningKind.class);
-        var worstOfEachKind = warnings.stream().filter(warning -> kinds.add(warning.kind()));
-        // The variants of an experiment mostly repeat each other's warnings.
-        var others = warnings.stream().filter(any -> isSuite() || warnings.size() <= NAMES_SHOWN);
-        var shown = Stream.concat(worstOfEachKind, others)
-                .distinct()
-                .limit(NAMES_SHOWN)
-                .sorted(Warning.BY_RANK)
-                .toList();
-        shown.forEach(warning -> notes.add("Warning: " + warning));
-        if (warnings.size() > NAMES_SHOWN) {
-            notes.add(FILE + " has " + Amounts.count(warnings.size() - shown.size(), "more warning"));
+        var listedWarnings = listedWarnings();
+        listedWarnings.forEach(warning -> notes.add("Warning: " + warning));
+        if (warnings.size() > LISTED_MAX) {
+            notes.add(FILE + " has " + Amounts.count(warnings.size() - listedWarnings.size(), "more warning"));
         }
         if (scenarios.size() > 1) {
-            note(notes, "Not run or not finished:", names(scenario -> scenario.notRun() > 0));
+            addNote(notes, "Not run or not finished:", names(scenario -> scenario.notRun() > 0));
         }
-        baseline.ifPresent(changes -> {
-            changes.notes().forEach((title, names) -> {
-                if (names.size() < scenarios.size()) {
-                    note(notes, title + "; in", names);
-                } else {
-                    notes.add(title + (names.size() > 1 ? "; in all scenarios" : ""));
-                }
-            });
-            note(
-                    notes,
-                    "Warning: the baseline has other seeds, so fewer changes can be detected:",
-                    changes.otherSeeds());
-            var large = names(scenario -> scenario.storedSeeds().size() < scenario.finished());
-            note(notes, "Metrics are compared only for the first seeds of", large);
-            note(notes, "Not in the baseline (new):", changes.added());
-            note(notes, "Only in the baseline (missing):", changes.missing());
-            note(notes, "Fixed since the baseline:", changes.fixed());
-            notes.add("Baseline: " + Amounts.count(changes.regressions().size(), "scenario") + " regressed");
+        baseline.map(this::baselineNotes).ifPresent(notes::addAll);
+        return notes;
+    }
+
+    private List<Warning> listedWarnings() {
+        // Many warnings of one kind must not hide the other kinds.
+        var worstOfEachKind = new LinkedHashMap<WarningKind, Warning>();
+        warnings.forEach(warning -> worstOfEachKind.putIfAbsent(warning.kind(), warning));
+        var candidates = new ArrayList<>(worstOfEachKind.values());
+        // The variants of an experiment mostly repeat each other's warnings.
+        if (isSuite() || warnings.size() <= LISTED_MAX) {
+            candidates.addAll(warnings);
+        }
+        return candidates.stream()
+                .distinct()
+                .limit(LISTED_MAX)
+                .sorted(Warning.BY_RANK)
+                .toList();
+    }
+
+    private List<String> baselineNotes(Baseline.Comparison changes) {
+        var notes = new ArrayList<String>();
+        changes.notes().forEach((title, names) -> {
+            if (names.size() < scenarios.size()) {
+                addNote(notes, title + "; in", names);
+            } else {
+                notes.add(title + (names.size() > 1 ? "; in all scenarios" : ""));
+            }
         });
+        addNote(
+                notes,
+                "Warning: the baseline has other seeds, so fewer changes can be detected:",
+                changes.otherSeeds());
+        var largeSweeps = names(scenario -> scenario.storedSeeds().size() < scenario.finished());
+        addNote(notes, "Metrics are compared only for the first seeds of", largeSweeps);
+        addNote(notes, "Not in the baseline (new):", changes.added());
+        addNote(notes, "Only in the baseline (missing):", changes.missing());
+        addNote(notes, "Fixed since the baseline:", changes.fixed());
+        notes.add("Baseline: " + Amounts.count(changes.regressions().size(), "scenario") + " regressed");
         return notes;
     }
 
@@ -158,10 +167,10 @@ public record SuiteResult(
         return scenarios.stream().filter(filter).map(ScenarioResult::name).toList();
     }
 
-    private static void note(List<String> notes, String title, List<String> names) {
+    private static void addNote(List<String> notes, String title, List<String> names) {
         if (!names.isEmpty()) {
-            int omitted = names.size() - NAMES_SHOWN;
-            notes.add(title + " " + names.stream().limit(NAMES_SHOWN).collect(Collectors.joining(", "))
+            int omitted = names.size() - LISTED_MAX;
+            notes.add(title + " " + names.stream().limit(LISTED_MAX).collect(Collectors.joining(", "))
                     + (omitted > 0 ? " and " + omitted + " more" : ""));
         }
     }
@@ -197,11 +206,11 @@ public record SuiteResult(
 
     /** Returns whether each file has a variant that has passed with all its seeds. */
     public boolean hasPassInEachFile() {
-        var passing = scenarios.stream()
+        var filesWithPass = scenarios.stream()
                 .filter(scenario -> scenario.outcome() == Status.PASSED)
                 .map(ScenarioResult::file)
                 .toList();
-        return scenarios.stream().allMatch(scenario -> passing.contains(scenario.file()));
+        return scenarios.stream().allMatch(scenario -> filesWithPass.contains(scenario.file()));
     }
 
     /** Returns the dotted paths of the varied keys. */

@@ -11,21 +11,21 @@ import java.util.Map;
 /** The most severe warning of each group among the runs of one scenario. Not thread-safe. */
 public final class SweepWarnings {
     /** The worst case of a group, and the number of runs that have the group. */
-    private record Worst(Warning warning, long seed, int runs) {
-        Worst plus(Worst other) {
+    private record WorstCase(Warning warning, long seed, int runs) {
+        WorstCase plus(WorstCase other) {
             var worst = other.warning.severity() > warning.severity() ? other : this;
-            return new Worst(worst.warning, worst.seed, runs + other.runs);
+            return new WorstCase(worst.warning, worst.seed, runs + other.runs);
         }
     }
 
-    private final Map<Warning.Group, Worst> groups = new LinkedHashMap<>();
+    private final Map<Warning.Group, WorstCase> groups = new LinkedHashMap<>();
     private int runs;
 
     public void add(RunResult run, Scenario scenario) {
         runs++;
         for (var warning : run.warnings()) {
             if (isReported(warning, scenario)) {
-                groups.merge(warning.group(), new Worst(warning, run.seed(), 1), Worst::plus);
+                groups.merge(warning.group(), new WorstCase(warning, run.seed(), 1), WorstCase::plus);
             }
         }
     }
@@ -55,7 +55,7 @@ public final class SweepWarnings {
                 .toList();
     }
 
-    private Warning withSeed(Worst worst) {
+    private Warning withSeed(WorstCase worst) {
         var seeds = " (seed " + worst.seed + "; " + worst.runs + " of " + runs + " seeds have such a warning)";
         return runs == 1 ? worst.warning : worst.warning.withMessage(worst.warning.message() + seeds);
     }

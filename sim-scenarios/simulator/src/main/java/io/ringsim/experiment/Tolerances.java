@@ -24,7 +24,7 @@ public final class Tolerances {
     /** The first rule that matches a metric applies. */
     private final List<Rule> rules = new ArrayList<>();
 
-    private double general = DEFAULT_PERCENT;
+    private double generalPercent = DEFAULT_PERCENT;
 
     /**
      * Parses the values of {@code --tolerance}. A value for a metric overrides the general one, and earlier values.
@@ -42,7 +42,7 @@ public final class Tolerances {
             }
             double percent = parts.group(2) == null ? Double.POSITIVE_INFINITY : Double.parseDouble(parts.group(2));
             if (parts.group(1) == null) {
-                general = percent;
+                generalPercent = percent;
             } else {
                 var metrics = new MetricSelection(List.of(parts.group(1)));
                 metrics.requireAmong(knownMetrics, "--tolerance");
@@ -64,6 +64,6 @@ public final class Tolerances {
             }
         }
         boolean isDefault = MetricSelection.isOperation(metric) || DEFAULT_METRICS.contains(metric.name());
-        return isDefault ? general : Double.POSITIVE_INFINITY;
+        return isDefault ? generalPercent : Double.POSITIVE_INFINITY;
     }
 }

@@ -89,41 +89,46 @@ public final class VariantResult {
                 .collect(
                         Collectors.groupingBy(result -> result.folder.name(), LinkedHashMap::new, Collectors.toList()));
         byScenario.forEach((name, scenarioVariants) -> {
-            for (String key : scenarioVariants.get(0).folder.variant().values().keySet()) {
-                if (hasNoEffect(key, scenarioVariants)) {
-                    var message = name + ": varying " + key
-                            + " changed nothing: all its values give the same trace, outcome and metrics";
-                    warnings.add(
-                            Warning.of(WarningKind.IDLE_VARIATION, message, "").withSubject(key));
-                }
-            }
+            warnings.addAll(idleKeyWarnings(name, scenarioVariants));
             warnings.addAll(labeledWarnings(name, scenarioVariants));
         });
         warnings.sort(Warning.BY_RANK);
         return warnings;
     }
 
-    /** Returns the warnings of one scenario's variants. One that all variants have appears once, with the scenario's name. */
-    private static List<Warning> labeledWarnings(String scenario, List<VariantResult> variants) {
-        var common = new ArrayList<>(variants.get(0).warnings());
-        variants.forEach(variant -> common.retainAll(variant.warnings()));
-        var labeled = new LinkedHashSet<Warning>();
-        for (var variant : variants) {
-            for (var warning : variant.warnings()) {
-                boolean isCommon = variants.size() > 1 && common.contains(warning);
-                labeled.add(warning.prefixed((isCommon ? scenario : variant.folder.label()) + ": "));
+    private static List<Warning> idleKeyWarnings(String scenario, List<VariantResult> variants) {
+        var warnings = new ArrayList<Warning>();
+        for (String key : variants.get(0).folder.variant().values().keySet()) {
+            if (hasNoEffect(key, variants)) {
+                var message = scenario + ": varying " + key
+                        + " changed nothing: all its values give the same trace, outcome and metrics";
+                warnings.add(Warning.of(WarningKind.IDLE_VARIATION, message, "").withSubject(key));
             }
         }
-        return List.copyOf(labeled);
+        return warnings;
+    }
+
+    /** Returns the warnings of one scenario's variants. One that all variants have appears once, with the scenario's name. */
+    private static List<Warning> labeledWarnings(String scenario, List<VariantResult> variants) {
+        var commonWarnings = new ArrayList<>(variants.get(0).warnings());
+        variants.forEach(variant -> commonWarnings.retainAll(variant.warnings()));
+        var labeledWarnings = new LinkedHashSet<Warning>();
+        for (var variant : variants) {
+            for (var warning : variant.warnings()) {
+                boolean isCommon = variants.size() > 1 && commonWarnings.contains(warning);
+                labeledWarnings.add(warning.prefixed((isCommon ? scenario : variant.folder.label()) + ": "));
+            }
+        }
+        return List.copyOf(labeledWarnings);
     }
 
     /** Returns whether the variants of a scenario that differ only in the key have the same results. */
     private static boolean hasNoEffect(String key, List<VariantResult> variants) {
         var digests = new LinkedHashMap<Map<String, String>, String>();
         for (var variant : variants) {
-            var others = new TreeMap<>(variant.folder.variant().values());
-            others.remove(key);
-            String first = digests.computeIfAbsent(others, any -> variant.digest);
+            var otherKeys = new TreeMap<>(variant.folder.variant().values());
+            otherKeys.remove(key);
+            String first = digests.computeIfAbsent(otherKeys, any -> variant.digest);
             if (first.isEmpty() || !first.equals(variant.digest)) {
                 return false;
             }

@@ -65,21 +65,21 @@ final class DraftEvent {
         hasCounter = data.hasCounter();
     }
 
-    void mark(Mark special) {
-        mark = Optional.of(special);
+    void mark(Mark newMark) {
+        mark = Optional.of(newMark);
     }
 
-    boolean has(Mark wanted) {
-        return mark.equals(Optional.of(wanted));
+    boolean has(Mark expectedMark) {
+        return mark.equals(Optional.of(expectedMark));
     }
 
     boolean is(KeyRequests.Type type) {
         return request.map(KeyRequests.Request::type).equals(Optional.of(type));
     }
 
-    void amend(Kind other, String otherDetail) {
-        kind = other;
-        detail = otherDetail;
+    void amend(Kind newKind, String newDetail) {
+        kind = newKind;
+        detail = newDetail;
     }
 
     KeyHistory.Entry toEntry(Optional<Focus> focus) {

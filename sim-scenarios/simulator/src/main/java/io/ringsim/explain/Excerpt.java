@@ -24,21 +24,25 @@ import java.util.stream.Stream;
 /**
  * Chooses the events that explain the first failure of a history. It reads the fields of the {@link Violation} and of
  * the events, and never their text.
+ *
+ * <p>A violation names requests or metadata entries: the suspect, which went wrong, and an earlier one that the
+ * suspect contradicts. The decisive event is the last loss of the contradicted data between the two, or else the suspect's
+ * response. The rest of the excerpt is filled by category, with the events nearest to the decisive one first.
  */
 final class Excerpt {
     /** With the heading and the legend, this fills one screen. */
-    private static final int EVENTS_MAX = 18;
+    private static final int MAX_EVENTS = 18;
 
     /** The limit for the causes, and for the events of the lost data, so that neither crowds out the rest. */
-    private static final int SHARE = 7;
+    private static final int MAX_PER_CATEGORY = 7;
 
     /** The limit for the faults and operations that are in progress at the start. */
-    private static final int EARLIER_MAX = 2;
+    private static final int MAX_IN_PROGRESS = 2;
 
     /** The number of metadata entries before a failed assertion that its probes cannot crowd out. */
-    private static final int ENTRIES_MAX = 3;
+    private static final int MAX_METADATA_ENTRIES = 3;
 
-    private static final Set<ViolationKind> OF_COUNTERS =
+    private static final Set<ViolationKind> COUNTER_VIOLATIONS =
             EnumSet.of(ViolationKind.INCREMENT_MISSED, ViolationKind.INCREMENT_REPEATED);
     private static final Set<ConsistencyLevel> QUORUMS =
             EnumSet.of(ConsistencyLevel.QUORUM, ConsistencyLevel.LOCAL_QUORUM, ConsistencyLevel.EACH_QUORUM);
@@ -49,16 +53,25 @@ final class Excerpt {
     /** The indexes of a request's first and last event. */
     private record Span(int from, int to) {}
 
+    /**
+     * The course of a failure, as indexes of events.
+     *
+     * @param start the first event that can have caused the failure
+     * @param center the decisive event, or else the failure
+     * @param timestamp the write timestamp of the contradicted data, if it is known
+     */
+    private record Course(int start, int center, Optional<Long> timestamp) {}
+
     private final List<DraftEvent> events;
 
-    /** The index of the failure. */
-    private final int last;
+    /** The index of the first failure, or -1 if there is none. */
+    private final int failureIndex;
 
-    private final Map<Integer, Focus> chosen = new TreeMap<>();
+    private final Map<Integer, Focus> focusByIndex = new TreeMap<>();
 
-    private Excerpt(List<DraftEvent> events, int last) {
+    private Excerpt(List<DraftEvent> events, int failureIndex) {
         this.events = events;
-        this.last = last;
+        this.failureIndex = failureIndex;
     }
 
     /** Returns the events, of which the chosen ones have a {@link Focus}. Without a failure these are the last ones. */
@@ -66,61 +79,99 @@ final class Excerpt {
         int failure = events.stream().map(event -> event.kind).toList().indexOf(Kind.FAILED);
         var excerpt = new Excerpt(events, failure);
         if (failure < 0) {
-            excerpt.show(excerpt.where(0, events.size(), any -> true), events.size(), EVENTS_MAX);
+            excerpt.chooseNearest(excerpt.indexesWhere(0, events.size(), any -> true), events.size(), MAX_EVENTS);
         } else {
             excerpt.explain(events.get(failure).violation.orElseThrow());
         }
         return IntStream.range(0, events.size())
-                .mapToObj(i -> events.get(i).toEntry(Optional.ofNullable(excerpt.chosen.get(i))))
+                .mapToObj(i -> events.get(i).toEntry(Optional.ofNullable(excerpt.focusByIndex.get(i))))
                 .toList();
     }
 
     private void explain(Violation violation) {
-        var named = named(violation);
-        chosen.put(last, Focus.CONTEXT);
-        named.forEach(span -> chosen.put(span.from(), Focus.CONTEXT));
-        named.forEach(span -> chosen.put(span.to(), Focus.NAMED));
-        // An assertion fails at the event that is wrong, so no earlier event is the suspect.
-        var suspect = named.stream()
-                .findFirst()
-                .filter(span -> !violation.isOfAssertion() && (named.size() > 1 || has(span, Kind.ANSWERED)));
-        var contradicted = named.stream()
-                .reduce((first, second) -> second)
-                .filter(span -> has(span, Kind.ANSWERED) && (named.size() > 1 || !isRead(span)));
-        var timestamp = contradicted.flatMap(this::timestamp);
-        int end = suspect.filter(span -> named.size() > 1 || isRead(span))
-                .map(Span::to)
-                .orElse(last);
-        int start = contradicted.map(Span::from).orElseGet(() -> lastReadBefore(end));
-        // The counter shares its key with the register of the conditional writes.
-        boolean isOfCounter = OF_COUNTERS.contains(violation.kind());
-        var decisive = where(start, end, event -> isLoss(event, timestamp) && (event.hasCounter || !isOfCounter))
-                .filter(loss -> !isRestored(loss, end))
-                .max(Integer::compare)
-                .or(() -> suspect.map(Span::to));
-        decisive.ifPresent(index -> chosen.put(index, Focus.DECISIVE));
+        var namedSpans = namedSpans(violation);
+        focusByIndex.put(failureIndex, Focus.CONTEXT);
+        namedSpans.forEach(span -> focusByIndex.put(span.from(), Focus.CONTEXT));
+        namedSpans.forEach(span -> focusByIndex.put(span.to(), Focus.NAMED));
 
-        int center = decisive.orElse(last);
-        var since = events.get(start).at;
-        Predicate<DraftEvent> isNotable = event -> !ROUTINE.contains(event.kind);
-        Predicate<DraftEvent> hasTheData = event -> timestamp.isPresent() && event.timestamp.equals(timestamp);
-        show(where(0, start, event -> event.until.orElse(since).compareTo(since) > 0), start, EARLIER_MAX);
-        show(where(start, last, event -> CAUSES.contains(event.kind) || isLoss(event, timestamp)), center, SHARE);
-        if (violation.isOfAssertion()) {
-            show(where(start, last, event -> event.kind == Kind.CHOSEN), last, ENTRIES_MAX);
+        boolean namesSeveral = namedSpans.size() > 1;
+        // An assertion fails at the event that is wrong, so no earlier event is the suspect.
+        var suspect = namedSpans.stream()
+                .findFirst()
+                .filter(span -> !violation.isOfAssertion() && (namesSeveral || isAnswered(span)));
+        var contradicted = namedSpans.stream()
+                .reduce((first, second) -> second)
+                .filter(span -> isAnswered(span) && (namesSeveral || !isRead(span)));
+
+        var timestamp = contradicted.flatMap(this::timestamp);
+        int end = suspect.filter(span -> namesSeveral || isRead(span))
+                .map(Span::to)
+                .orElse(failureIndex);
+        int start = contradicted.map(Span::from).orElseGet(() -> lastReadBefore(end));
+        var decisive = lastLoss(violation, start, end, timestamp).or(() -> suspect.map(Span::to));
+        decisive.ifPresent(index -> focusByIndex.put(index, Focus.DECISIVE));
+
+        int center = decisive.orElse(failureIndex);
+        chooseContext(violation, namedSpans, new Course(start, center, timestamp));
+        if (contradicted.isEmpty()) {
+            chooseNearest(indexesWhere(start, failureIndex, Excerpt::isNotable), center, MAX_EVENTS);
         }
-        show(where(start, last, isNotable.and(hasTheData)), start, SHARE);
-        show(named.stream().flatMap(span -> where(span.from(), span.to(), isNotable)), center, EVENTS_MAX);
-        show(where(start, last, isNotable), center, contradicted.isPresent() ? 0 : EVENTS_MAX);
+    }
+
+    /** Returns the last loss of the data that is not restored before the end. */
+    private Optional<Integer> lastLoss(Violation violation, int start, int end, Optional<Long> timestamp) {
+        // The counter shares its key with the register of the conditional writes.
+        boolean isOfCounter = COUNTER_VIOLATIONS.contains(violation.kind());
+        return indexesWhere(start, end, event -> isLoss(event, timestamp) && (event.hasCounter || !isOfCounter))
+                .filter(loss -> !isRestored(loss, end))
+                .max(Integer::compare);
+    }
+
+    /** Chooses the events of each category, the most important category first. */
+    private void chooseContext(Violation violation, List<Span> namedSpans, Course course) {
+        int start = course.start();
+        var timestamp = course.timestamp();
+
+        var startTime = events.get(start).at;
+        var inProgress =
+                indexesWhere(0, start, event -> event.until.orElse(startTime).compareTo(startTime) > 0);
+        chooseNearest(inProgress, start, MAX_IN_PROGRESS);
+
+        var causes =
+                indexesWhere(start, failureIndex, event -> CAUSES.contains(event.kind) || isLoss(event, timestamp));
+        chooseNearest(causes, course.center(), MAX_PER_CATEGORY);
+
+        if (violation.isOfAssertion()) {
+            var metadataEntries = indexesWhere(start, failureIndex, event -> event.kind == Kind.CHOSEN);
+            chooseNearest(metadataEntries, failureIndex, MAX_METADATA_ENTRIES);
+        }
+
+        if (timestamp.isPresent()) {
+            var dataEvents =
+                    indexesWhere(start, failureIndex, event -> isNotable(event) && event.timestamp.equals(timestamp));
+            chooseNearest(dataEvents, start, MAX_PER_CATEGORY);
+        }
+
+        var requestEvents =
+                namedSpans.stream().flatMap(span -> indexesWhere(span.from(), span.to(), Excerpt::isNotable));
+        chooseNearest(requestEvents, course.center(), MAX_EVENTS);
+    }
+
+    private static boolean isNotable(DraftEvent event) {
+        return !ROUTINE.contains(event.kind);
     }
 
     /** Returns what the failure names: first what went wrong, and last what that contradicts. */
-    private List<Span> named(Violation violation) {
-        var named = new ArrayList<Span>();
-        violation.requests().forEach(request -> find(request).ifPresent(named::add));
-        where(0, last, event -> event.epoch.filter(violation.epochs()::contains).isPresent())
-                .forEach(entry -> named.add(0, new Span(entry, entry)));
-        return named;
+    private List<Span> namedSpans(Violation violation) {
+        var namedSpans = new ArrayList<Span>();
+        violation.requests().forEach(request -> find(request).ifPresent(namedSpans::add));
+        indexesWhere(
+                        0,
+                        failureIndex,
+                        event ->
+                                event.epoch.filter(violation.epochs()::contains).isPresent())
+                .forEach(entry -> namedSpans.add(0, new Span(entry, entry)));
+        return namedSpans;
     }
 
     /** Finds the first request that the coordinator received after it was sent. A range read has only a response. */
@@ -129,7 +180,10 @@ final class Excerpt {
                 event -> event.request.isPresent() && event.node.equals(Optional.of(request.coordinator()));
         Predicate<DraftEvent> isFirstEvent =
                 event -> event.kind == Kind.REQUESTED || event.is(KeyRequests.Type.RANGE_READ);
-        return where(0, last, isAtCoordinator.and(isFirstEvent).and(event -> event.at.compareTo(request.sent()) >= 0))
+        return indexesWhere(
+                        0,
+                        failureIndex,
+                        isAtCoordinator.and(isFirstEvent).and(event -> event.at.compareTo(request.sent()) >= 0))
                 .findFirst()
                 .map(this::span);
     }
@@ -138,15 +192,15 @@ final class Excerpt {
     private Span span(int index) {
         var requestEvent = events.get(index);
         var type = requestEvent.request.map(KeyRequests.Request::type).orElseThrow();
-        var responses = where(
+        var responses = indexesWhere(
                 index,
-                last,
+                failureIndex,
                 event -> event.kind == Kind.ANSWERED && event.node.equals(requestEvent.node) && event.is(type));
         return new Span(index, responses.findFirst().orElse(index));
     }
 
-    private boolean has(Span span, Kind end) {
-        return events.get(span.to()).kind == end;
+    private boolean isAnswered(Span span) {
+        return events.get(span.to()).kind == Kind.ANSWERED;
     }
 
     /** Returns the timestamp of a request's data. The response to a conditional write has only the previous value. */
@@ -155,7 +209,7 @@ final class Excerpt {
         if (!response.is(KeyRequests.Type.CONDITIONAL_WRITE)) {
             return response.timestamp;
         }
-        return where(request.from(), request.to(), event -> event.proposer.equals(response.node))
+        return indexesWhere(request.from(), request.to(), event -> event.proposer.equals(response.node))
                 .max(Integer::compare)
                 .map(events::get)
                 .orElse(response)
@@ -171,7 +225,10 @@ final class Excerpt {
     private int lastReadBefore(int suspect) {
         Predicate<DraftEvent> isAtQuorum =
                 event -> QUORUMS.contains(event.request.orElseThrow().level());
-        return where(0, suspect, event -> event.isSuccess && event.is(KeyRequests.Type.READ) && isAtQuorum.test(event))
+        return indexesWhere(
+                        0,
+                        suspect,
+                        event -> event.isSuccess && event.is(KeyRequests.Type.READ) && isAtQuorum.test(event))
                 .max(Integer::compare)
                 .orElse(0);
     }
@@ -179,7 +236,7 @@ final class Excerpt {
     /** Returns whether a replica loses or misses the data that has the timestamp, or any data if that is unknown. */
     private static boolean isLoss(DraftEvent event, Optional<Long> timestamp) {
         int order = timestamp
-                .flatMap(wanted -> event.timestamp.map(other -> other.compareTo(wanted)))
+                .flatMap(expected -> event.timestamp.map(other -> other.compareTo(expected)))
                 .orElse(0);
         return switch (event.kind) {
             case LOST, CLEANED -> order == 0 || (order > 0 && event.holds.isPresent());
@@ -191,29 +248,26 @@ final class Excerpt {
 
     /** Returns whether the node of a loss stores the same data again before the end. */
     private boolean isRestored(int loss, int end) {
-        var lost = events.get(loss);
-        return lost.kind == Kind.LOST
-                && where(
-                                loss + 1,
-                                end,
-                                event -> event.kind != Kind.LOST
-                                        && event.holds.isPresent()
-                                        && event.node.equals(lost.node)
-                                        && event.value.equals(lost.value))
+        var lossEvent = events.get(loss);
+        Predicate<DraftEvent> storesData = event -> event.kind != Kind.LOST && event.holds.isPresent();
+        Predicate<DraftEvent> isSameCopy =
+                event -> event.node.equals(lossEvent.node) && event.value.equals(lossEvent.value);
+        return lossEvent.kind == Kind.LOST
+                && indexesWhere(loss + 1, end, storesData.and(isSameCopy))
                         .findAny()
                         .isPresent();
     }
 
     /** Chooses up to {@code limit} more events, those nearest to the center first. */
-    private void show(Stream<Integer> indexes, int center, int limit) {
-        indexes.filter(index -> !chosen.containsKey(index))
+    private void chooseNearest(Stream<Integer> indexes, int center, int limit) {
+        indexes.filter(index -> !focusByIndex.containsKey(index))
                 .distinct()
                 .sorted(Comparator.comparingInt(index -> Math.abs(index - center)))
-                .limit(Math.max(0, Math.min(limit, EVENTS_MAX - chosen.size())))
-                .forEachOrdered(index -> chosen.put(index, Focus.CONTEXT));
+                .limit(Math.max(0, Math.min(limit, MAX_EVENTS - focusByIndex.size())))
+                .forEachOrdered(index -> focusByIndex.put(index, Focus.CONTEXT));
     }
 
-    private Stream<Integer> where(int from, int to, Predicate<DraftEvent> condition) {
+    private Stream<Integer> indexesWhere(int from, int to, Predicate<DraftEvent> condition) {
         return IntStream.range(from, to)
                 .filter(index -> condition.test(events.get(index)))
                 .boxed();

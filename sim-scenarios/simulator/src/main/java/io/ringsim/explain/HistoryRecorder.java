@@ -71,45 +71,52 @@ public final class HistoryRecorder implements RunListener {
     public KeyHistory history(RunResult replay) {
         Objects.requireNonNull(observation, "the run has not been replayed");
         var location = observation.location();
-        var recorded = observation.draft.events();
-        var holders = new TreeSet<>(location.replicas());
-        var involved = new TreeSet<>(location.replicas());
-        for (var entry : recorded) {
-            entry.node.ifPresent(involved::add);
-            entry.node
-                    .filter(any -> entry.holds.isPresent() || entry.kind == Kind.PLANNED)
-                    .ifPresent(holders::add);
-        }
-        var others = new TreeSet<>(
+        var recordedEvents = observation.draft.events();
+
+        var involvedNodes = new TreeSet<>(location.replicas());
+        recordedEvents.forEach(event -> event.node.ifPresent(involvedNodes::add));
+        var unrelatedNodes = new TreeSet<>(
                 observation.ring.nodes().stream().map(NodeInspector::id).toList());
-        others.removeAll(involved);
+        unrelatedNodes.removeAll(involvedNodes);
         var faults = replay.faults().stream()
-                .filter(fault -> targets(fault, involved) || !targets(fault, others))
+                .filter(fault -> targets(fault, involvedNodes) || !targets(fault, unrelatedNodes))
                 .toList();
         var operations = replay.operations().stream()
-                .filter(operation -> !others.contains(operation.node()))
+                .filter(operation -> !unrelatedNodes.contains(operation.node()))
                 .toList();
+        int unrelatedCount =
+                replay.faults().size() - faults.size() + replay.operations().size() - operations.size();
 
         // The sort is stable, so at equal times a cause precedes its effects.
         var events = new ArrayList<DraftEvent>();
-        recorded.stream().filter(entry -> entry.kind == Kind.LOADED).forEach(events::add);
+        recordedEvents.stream().filter(entry -> entry.kind == Kind.LOADED).forEach(events::add);
         faults.forEach(fault -> events.addAll(entries(fault, replay.virtualTime())));
         operations.forEach(operation -> events.add(beginning(operation)));
-        recorded.stream().filter(entry -> entry.kind != Kind.LOADED).forEach(events::add);
+        recordedEvents.stream().filter(entry -> entry.kind != Kind.LOADED).forEach(events::add);
         operations.forEach(operation -> events.add(ending(operation)));
         events.addAll(failures(location, replay));
         events.sort(Comparator.comparing(event -> event.at));
-        int unrelated =
-                replay.faults().size() - faults.size() + replay.operations().size() - operations.size();
+
         return new KeyHistory(
                 KeyHistory.SCHEMA,
                 replay.scenario(),
                 replay.seed(),
                 location,
-                List.copyOf(holders),
+                holders(location, recordedEvents),
                 replay.virtualTime(),
                 Excerpt.mark(events),
-                unrelated);
+                unrelatedCount);
+    }
+
+    /** Returns the nodes that hold, held or should hold the data, sorted by name. */
+    private static List<NodeId> holders(DataLocation location, List<DraftEvent> events) {
+        var holders = new TreeSet<>(location.replicas());
+        for (var event : events) {
+            if (event.holds.isPresent() || event.kind == Kind.PLANNED) {
+                event.node.ifPresent(holders::add);
+            }
+        }
+        return List.copyOf(holders);
     }
 
     private static boolean targets(RunResult.FaultRun fault, Set<NodeId> nodes) {
@@ -118,15 +125,19 @@ public final class HistoryRecorder implements RunListener {
 
     static List<DraftEvent> entries(RunResult.FaultRun fault, Duration end) {
         String text = fault.fault() + " " + fault.detail();
-        var began = new DraftEvent(fault.started(), Optional.empty(), Kind.FAULT, text);
-        began.until = Optional.of(fault.ended()).filter(time -> !time.equals(fault.started()));
-        var ended = new DraftEvent(
+        var startEvent = new DraftEvent(fault.started(), Optional.empty(), Kind.FAULT, text);
+        startEvent.until = Optional.of(fault.ended()).filter(time -> !time.equals(fault.started()));
+        if (startEvent.until.isEmpty() || fault.ended().equals(end)) {
+            return List.of(startEvent);
+        }
+
+        var endEvent = new DraftEvent(
                 fault.ended(),
                 Optional.empty(),
                 Kind.FAULT,
                 "ended: " + text + ", which began at " + Amounts.timestamp(fault.started()));
-        ended.mark(Mark.FAULT_ENDED);
-        return began.until.isEmpty() || fault.ended().equals(end) ? List.of(began) : List.of(began, ended);
+        endEvent.mark(Mark.FAULT_ENDED);
+        return List.of(startEvent, endEvent);
     }
 
     static DraftEvent beginning(RunResult.OperationRun operation) {
@@ -165,14 +176,15 @@ public final class HistoryRecorder implements RunListener {
     }
 
     /** Returns an event for each logged violation. Each finding of a check is logged once, and in order. */
-    static List<DraftEvent> failures(List<RunEvent.InvariantViolated> logged, RunResult replay) {
-        var remaining = new TreeMap<String, Iterator<Violation>>();
+    static List<DraftEvent> failures(List<RunEvent.InvariantViolated> loggedViolations, RunResult replay) {
+        var findingsByCheck = new TreeMap<String, Iterator<Violation>>();
         replay.invariants()
-                .forEach(check -> remaining.put(check.name(), check.findings().iterator()));
+                .forEach(check ->
+                        findingsByCheck.put(check.name(), check.findings().iterator()));
         var failures = new ArrayList<DraftEvent>();
-        for (var event : logged) {
-            var violation =
-                    Objects.requireNonNull(remaining.get(event.invariant())).next();
+        for (var event : loggedViolations) {
+            var violation = Objects.requireNonNull(findingsByCheck.get(event.invariant()))
+                    .next();
             failures.add(DraftEvent.failure(event.at(), violation, violation.describe(Optional.of(event.invariant()))));
         }
         return failures;
@@ -226,14 +238,20 @@ public final class HistoryRecorder implements RunListener {
                         .keyspace(subject.table().keyspace())
                         .ifPresent(keyspace -> replication = keyspace.keyspace().replication());
             } else {
-                requests.ifPresent(observed -> ring.nodeOf(recipient)
-                        .ifPresentOrElse(
-                                node -> observed.onNodeMessage(
-                                        node,
-                                        recipient,
-                                        message,
-                                        actor -> ring.nodeOf(actor).isEmpty()),
-                                () -> observed.onClientMessage(recipient, message)));
+                requests.ifPresent(keyRequests -> forward(keyRequests, recipient, message));
+            }
+        }
+
+        private void forward(KeyRequests keyRequests, ActorPath recipient, Object message) {
+            var node = ring.nodeOf(recipient);
+            if (node.isPresent()) {
+                keyRequests.onNodeMessage(
+                        node.get(),
+                        recipient,
+                        message,
+                        actor -> ring.nodeOf(actor).isEmpty());
+            } else {
+                keyRequests.onClientMessage(recipient, message);
             }
         }
     }

@@ -36,12 +36,7 @@ record HistorySubject(TableId table, Optional<Key> key, TokenRange range) {
      */
     static HistorySubject of(RingInspector ring, RunResult run, String keyText, String tableText) {
         var tables = tables(ring, tableText);
-        var offender = Offender.all(run)
-                .map(Offender::location)
-                .filter(location ->
-                        tables.stream().anyMatch(table -> table.toString().equals(location.table())))
-                .filter(location -> keyText.isEmpty() || keyText.equals(location.subject()))
-                .findFirst();
+        var offender = findOffender(run, tables, keyText);
         if (offender.isEmpty() && keyText.isEmpty()) {
             throw BadInputException.in(
                     "--key",
@@ -49,16 +44,28 @@ record HistorySubject(TableId table, Optional<Key> key, TokenRange range) {
                             + ", so there is nothing to explain",
                     "use for example --key " + ShellWord.quoted(example(ring, tables)));
         }
+
         String text = offender.map(DataLocation::subject).orElse(keyText);
         var candidates =
                 offender.map(location -> tables(ring, location.table())).orElse(tables);
-        var withRows =
+        var tablesWithRows =
                 candidates.stream().filter(table -> !ring.keys(table).isEmpty()).toList();
-        var sized =
-                candidates.stream().filter(table -> !withRows.contains(table)).toList();
-        return withRows.isEmpty() || (!sized.isEmpty() && RANGE.matcher(text).matches())
-                ? ofRange(ring, sized, text)
-                : ofKey(ring, withRows, text);
+        var sizeOnlyTables = candidates.stream()
+                .filter(table -> !tablesWithRows.contains(table))
+                .toList();
+        boolean namesRange = !sizeOnlyTables.isEmpty() && RANGE.matcher(text).matches();
+        return tablesWithRows.isEmpty() || namesRange
+                ? ofRange(ring, sizeOnlyTables, text)
+                : ofKey(ring, tablesWithRows, text);
+    }
+
+    private static Optional<DataLocation> findOffender(RunResult run, List<TableId> tables, String keyText) {
+        var tableNames = tables.stream().map(TableId::toString).toList();
+        return Offender.all(run)
+                .map(Offender::location)
+                .filter(location -> tableNames.contains(location.table()))
+                .filter(location -> keyText.isEmpty() || keyText.equals(location.subject()))
+                .findFirst();
     }
 
     Token token() {
@@ -81,25 +88,25 @@ record HistorySubject(TableId table, Optional<Key> key, TokenRange range) {
 
     private static List<TableId> tables(RingInspector ring, String text) {
         var design = ring.design();
-        var declared = design.keyspaces().stream().flatMap(keyspace -> design.tablesOf(keyspace.name()).stream());
-        var allTables = Stream.concat(declared, ring.workloadTables().stream())
+        var declaredTables = design.keyspaces().stream().flatMap(keyspace -> design.tablesOf(keyspace.name()).stream());
+        var allTables = Stream.concat(declaredTables, ring.workloadTables().stream())
                 .distinct()
                 .toList();
-        var named = allTables.stream()
+        var matchingTables = allTables.stream()
                 .filter(table -> text.isEmpty() || text.equals(table.toString()) || text.equals(table.table()))
                 .toList();
         if (allTables.isEmpty()) {
             throw BadInputException.in(
                     "RUN", "this run has no tables, so there is nothing to explain", "use a scenario with tables");
         }
-        if (named.isEmpty()) {
+        if (matchingTables.isEmpty()) {
             throw BadInputException.in(
                     "--table",
                     "this run has no table " + text,
                     Suggestion.remedy(
                             text, allTables.stream().map(TableId::toString).toList()));
         }
-        return named;
+        return matchingTables;
     }
 
     private static String example(RingInspector ring, List<TableId> tables) {
@@ -112,14 +119,16 @@ record HistorySubject(TableId table, Optional<Key> key, TokenRange range) {
 
     private static HistorySubject ofKey(RingInspector ring, List<TableId> tables, String text) {
         var key = RunKeys.of(ring).parse(text);
-        var having =
+        var tablesWithKey =
                 tables.stream().filter(table -> ring.keys(table).contains(key)).toList();
-        if (having.isEmpty()) {
+        if (tablesWithKey.isEmpty()) {
             throw BadInputException.in(
                     "--table", "key " + DataLocation.name(key) + " is not in " + tables.get(0), "omit --table");
         }
         return new HistorySubject(
-                only(having), Optional.of(key), ring.design().ring().primaryRange(key.token()));
+                requireSingle(tablesWithKey),
+                Optional.of(key),
+                ring.design().ring().primaryRange(key.token()));
     }
 
     private static HistorySubject ofRange(RingInspector ring, List<TableId> tables, String text) {
@@ -137,14 +146,14 @@ record HistorySubject(TableId table, Optional<Key> key, TokenRange range) {
                     "use for example --key " + ShellWord.quoted(example(ring, tables)),
                     notAToken);
         }
-        return new HistorySubject(only(tables), Optional.empty(), range);
+        return new HistorySubject(requireSingle(tables), Optional.empty(), range);
     }
 
     private static Token token(Partitioner partitioner, String text) {
         return text.equals(partitioner.minimum().toString()) ? partitioner.minimum() : partitioner.parse(text);
     }
 
-    private static TableId only(List<TableId> tables) {
+    private static TableId requireSingle(List<TableId> tables) {
         if (tables.size() > 1) {
             throw BadInputException.in(
                     "--table",

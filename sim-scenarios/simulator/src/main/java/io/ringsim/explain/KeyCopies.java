@@ -23,6 +23,7 @@ import io.ringsim.network.WireMessage;
 import io.ringsim.network.simulated.NetworkObserver;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
+import io.ringsim.ring.TokenRange;
 import io.ringsim.storage.ReceiveId;
 import io.ringsim.storage.disk.SimulatedDisk;
 import io.ringsim.storage.engine.StorageEngine;
@@ -39,9 +40,11 @@ import java.util.stream.Collectors;
 
 /** Records the requests and messages for one key, and passes the events of each node's disk to its {@link KeyCopy}. */
 final class KeyCopies implements DiskObserver, NetworkObserver, KeyRequests.Listener {
-    private record InFlight(NodeId to, WireMessage message, DraftEvent line, String detail) {}
+    /** A message whose event says that it was never delivered, until the delivery amends the event to {@code detail}. */
+    private record InFlight(NodeId to, WireMessage message, DraftEvent event, String detail) {}
 
-    private record Missed(NodeId coordinator, NodeId replica, Partition update, DraftEvent line) {}
+    /** A write that a replica has missed. Its event says that there is no hint, until a hint amends the event. */
+    private record MissedWrite(NodeId coordinator, NodeId replica, Partition update, DraftEvent event) {}
 
     private final TableId table;
     private final Key key;
@@ -51,7 +54,7 @@ final class KeyCopies implements DiskObserver, NetworkObserver, KeyRequests.List
     private final KeyRequests requests;
     private final Map<NodeId, KeyCopy> copies = new TreeMap<>();
     private final List<InFlight> inFlight = new ArrayList<>();
-    private final List<Missed> unhinted = new ArrayList<>();
+    private final List<MissedWrite> unhintedWrites = new ArrayList<>();
 
     /** The rows that the key has had. A range read of other rows says nothing about the key. */
     private final SortedSet<Bytes> rows = new TreeSet<>();
@@ -74,7 +77,7 @@ final class KeyCopies implements DiskObserver, NetworkObserver, KeyRequests.List
         return requests;
     }
 
-    private KeyCopy copy(NodeId node) {
+    private KeyCopy copyOn(NodeId node) {
         return copies.computeIfAbsent(node, any -> new KeyCopy(node, table, key, draft, streams, this));
     }
 
@@ -91,14 +94,19 @@ final class KeyCopies implements DiskObserver, NetworkObserver, KeyRequests.List
 
     @Override
     public boolean isSelectedBy(RangeQuery query) {
-        return query.table().named().equals(table)
-                && query.candidates().isEmpty()
-                && query.remainingRanges().stream()
-                        .anyMatch(part -> part.contains(key.token())
-                                && query.after()
-                                        .filter(end -> part.contains(end.key().token()) && isPast(end))
-                                        .isEmpty())
+        boolean scansTable =
+                query.table().named().equals(table) && query.candidates().isEmpty();
+        return scansTable
+                && query.remainingRanges().stream().anyMatch(range -> isUnreadIn(range, query))
                 && query.slices().stream().anyMatch(this::hasRowIn);
+    }
+
+    /** Returns whether the key is in a range of a query, and no earlier page has passed it. */
+    private boolean isUnreadIn(TokenRange range, RangeQuery query) {
+        return range.contains(key.token())
+                && query.after()
+                        .filter(end -> range.contains(end.key().token()) && isPast(end))
+                        .isEmpty();
     }
 
     private boolean isPast(RangeQuery.PagingPosition end) {
@@ -114,7 +122,7 @@ final class KeyCopies implements DiskObserver, NetworkObserver, KeyRequests.List
 
     @Override
     public void opened(NodeId node, StorageEngine engine, SimulatedDisk disk) {
-        copy(node).opened(engine, disk);
+        copyOn(node).opened(engine, disk);
     }
 
     @Override
@@ -129,12 +137,12 @@ final class KeyCopies implements DiskObserver, NetworkObserver, KeyRequests.List
 
     @Override
     public void crashed(NodeId node) {
-        copy(node).crashed();
+        copyOn(node).crashed();
     }
 
     @Override
     public void erased(NodeId node) {
-        copy(node).erased();
+        copyOn(node).erased();
     }
 
     @Override
@@ -143,14 +151,14 @@ final class KeyCopies implements DiskObserver, NetworkObserver, KeyRequests.List
             KeyRequests.Request request,
             Optional<Partition> update,
             Coordinator.RingSnapshot ring) {
-        var natural = replication.get().replicas(ring.view().ring(), key.token());
+        var naturalReplicas = replication.get().replicas(ring.view().ring(), key.token());
         String replicas = ring.view().writeTargets(replication.get(), key.token()).stream()
                 .map(node -> node
-                        + (natural.contains(node) ? "" : " (pending)")
+                        + (naturalReplicas.contains(node) ? "" : " (pending)")
                         + (node.equals(coordinator) || ring.up().contains(node) ? "" : " (down)"))
                 .collect(Collectors.joining(", "));
-        draft.add(coordinator, Kind.REQUESTED, update, request + "; replicas " + replicas).request =
-                Optional.of(request);
+        var event = draft.add(coordinator, Kind.REQUESTED, update, request + "; replicas " + replicas);
+        event.request = Optional.of(request);
     }
 
     @Override
@@ -166,18 +174,18 @@ final class KeyCopies implements DiskObserver, NetworkObserver, KeyRequests.List
 
     private static String describe(RequestListener.Outcome outcome) {
         if (outcome instanceof WriteOutcome.Written written) {
-            return " succeeded" + nodes(", acknowledged by ", written.replicas());
+            return " succeeded" + listNodes(", acknowledged by ", written.replicas());
         } else if (outcome instanceof ReadOutcome.Found found) {
-            return " succeeded" + nodes(", from ", found.replicas());
+            return " succeeded" + listNodes(", from ", found.replicas());
         } else if (outcome instanceof ReadOutcome.Page page) {
-            return " succeeded" + nodes(", from ", page.replicas());
+            return " succeeded" + listNodes(", from ", page.replicas());
         } else if (outcome instanceof ConditionalOutcome.Decided decided) {
             return decided.applied() ? " was applied to this value" : " was not applied to this value";
         }
         return " failed: " + outcome;
     }
 
-    private static String nodes(String prefix, List<NodeId> nodes) {
+    private static String listNodes(String prefix, List<NodeId> nodes) {
         return nodes.isEmpty() ? "" : nodes.stream().map(NodeId::value).collect(Collectors.joining(", ", prefix, ""));
     }
 
@@ -189,25 +197,25 @@ final class KeyCopies implements DiskObserver, NetworkObserver, KeyRequests.List
     @Override
     public void sent(NodeId from, NodeId to, WireMessage message, String purpose, Partition update) {
         String detail = purpose + " to " + to;
-        var line = draft.add(from, Kind.SENT, Optional.of(update), detail + ", never delivered");
-        inFlight.add(new InFlight(to, message, line, detail));
+        var event = draft.add(from, Kind.SENT, Optional.of(update), detail + ", never delivered");
+        inFlight.add(new InFlight(to, message, event, detail));
     }
 
     @Override
     public void dropped(NodeId from, NodeId to, Channel<?> channel, WireMessage message, String reason) {
-        find(to, message)
-                .ifPresent(sent -> sent.line().amend(Kind.SENT, sent.detail() + ", never delivered (" + reason + ")"));
+        findInFlight(to, message)
+                .ifPresent(sent -> sent.event().amend(Kind.SENT, sent.detail() + ", never delivered (" + reason + ")"));
     }
 
     @Override
     public void delivered(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
-        find(to, message).ifPresent(sent -> {
-            sent.line().amend(Kind.SENT, sent.detail());
+        findInFlight(to, message).ifPresent(sent -> {
+            sent.event().amend(Kind.SENT, sent.detail());
             inFlight.remove(sent);
         });
     }
 
-    private Optional<InFlight> find(NodeId to, WireMessage message) {
+    private Optional<InFlight> findInFlight(NodeId to, WireMessage message) {
         return inFlight.stream()
                 .filter(sent -> sent.message() == message && sent.to().equals(to))
                 .findFirst();
@@ -216,30 +224,30 @@ final class KeyCopies implements DiskObserver, NetworkObserver, KeyRequests.List
     @Override
     public void applying(NodeId node, NodeId from, String purpose, Partition update) {
         var kind = purpose.equals(KeyRequests.READ_REPAIR) ? Kind.REPAIRED : Kind.LOGGED;
-        copy(node).applying(update, kind, purpose + " from " + from);
+        copyOn(node).applying(update, kind, purpose + " from " + from);
     }
 
     @Override
     public void missed(NodeId coordinator, NodeId replica, Partition update) {
-        var line = draft.add(
+        var event = draft.add(
                 coordinator,
                 Kind.UNHINTED,
                 Optional.of(update),
                 "the hint for " + replica + " was neither stored nor sent");
-        unhinted.add(new Missed(coordinator, replica, update, line));
+        unhintedWrites.add(new MissedWrite(coordinator, replica, update, event));
     }
 
     @Override
     public void hinted(NodeId coordinator, NodeId replica, Partition update) {
-        unhinted.stream()
-                .filter(missed -> missed.coordinator().equals(coordinator)
-                        && missed.replica().equals(replica)
-                        && missed.update().equals(update))
-                .findFirst()
-                .ifPresent(missed -> {
-                    missed.line().amend(Kind.HINTED, "for " + replica);
-                    unhinted.remove(missed);
-                });
+        var missedWrite = unhintedWrites.stream()
+                .filter(write -> write.coordinator().equals(coordinator)
+                        && write.replica().equals(replica))
+                .filter(write -> write.update().equals(update))
+                .findFirst();
+        missedWrite.ifPresent(write -> {
+            write.event().amend(Kind.HINTED, "for " + replica);
+            unhintedWrites.remove(write);
+        });
     }
 
     @Override

@@ -39,11 +39,25 @@ import org.jspecify.annotations.Nullable;
  * really contain after each change, so the history also shows data that a defect of the storage engine loses.
  */
 final class KeyCopy {
-    private record Unsynced(Partition update, CommitLogPosition position) {}
+    private record UnsyncedWrite(Partition update, CommitLogPosition position) {}
 
     private record Purpose(Kind kind, String detail) {}
 
-    private record Rewrites(DraftEvent line, StoredValues output, int count) {}
+    private record Rewrites(DraftEvent event, StoredValues output, int count) {
+        boolean hasOutput(StoredValues values) {
+            return values.without(output).isEmpty() && output.without(values).isEmpty();
+        }
+    }
+
+    /**
+     * The difference between two inspections of the table.
+     *
+     * @param added the key's data in each SSTable that has become live
+     * @param removed the key's data in each SSTable that is no longer live
+     * @param vanished the values that the node no longer holds
+     */
+    private record Change(
+            SortedMap<SSTableId, Partition> added, SortedMap<SSTableId, Partition> removed, StoredValues vanished) {}
 
     private final NodeId node;
     private final TableId table;
@@ -52,12 +66,12 @@ final class KeyCopy {
     private final RangeStreams streams;
     private final KeyCopies copies;
     private final IdentityHashMap<Partition, Purpose> purposes = new IdentityHashMap<>();
-    private final IdentityHashMap<Partition, DraftEvent> unlogged = new IdentityHashMap<>();
-    private final List<Unsynced> unsynced = new ArrayList<>();
-    private StoredValues holds;
+    private final IdentityHashMap<Partition, DraftEvent> unloggedUpdates = new IdentityHashMap<>();
+    private final List<UnsyncedWrite> unsyncedWrites = new ArrayList<>();
+    private StoredValues heldValues;
     private boolean hasEvents;
-    private Optional<Duration> crashed = Optional.empty();
-    private @Nullable OpenTable current;
+    private Optional<Duration> crashedAt = Optional.empty();
+    private @Nullable OpenTable currentTable;
 
     /** The last event, if it is a compaction that purges nothing. */
     private @Nullable Rewrites rewrites;
@@ -69,13 +83,13 @@ final class KeyCopy {
         this.draft = draft;
         this.streams = streams;
         this.copies = copies;
-        this.holds = StoredValues.of(Partition.empty(key));
+        this.heldValues = StoredValues.of(Partition.empty(key));
     }
 
     /** Remembers why the node is about to apply an update, which counts as lost until the storage engine has it. */
     void applying(Partition update, Kind kind, String detail) {
         purposes.put(update, new Purpose(kind, detail));
-        unlogged.computeIfAbsent(
+        unloggedUpdates.computeIfAbsent(
                 update, any -> draft.add(node, Kind.LOST, Optional.of(update), detail + " was never logged"));
     }
 
@@ -83,7 +97,7 @@ final class KeyCopy {
         engine.tables().observe(store -> {
             if (store.table().id().named().equals(table)) {
                 var opened = new OpenTable(store, disk);
-                current = opened;
+                currentTable = opened;
                 store.observe(opened);
                 engine.log().observe(opened);
                 opened.start();
@@ -92,14 +106,14 @@ final class KeyCopy {
     }
 
     void crashed() {
-        current = null;
-        crashed = crashed.or(() -> Optional.of(draft.now()));
+        currentTable = null;
+        crashedAt = crashedAt.or(() -> Optional.of(draft.now()));
     }
 
     void erased() {
-        var before = holds;
-        holds = StoredValues.of(Partition.empty(key));
-        unsynced.clear();
+        var before = heldValues;
+        heldValues = StoredValues.of(Partition.empty(key));
+        unsyncedWrites.clear();
         if (!before.isEmpty()) {
             add(Kind.LOST, before, "the disk is replaced with an empty one");
         }
@@ -116,7 +130,7 @@ final class KeyCopy {
                 .orElse("");
         var event = draft.add(node, kind, detail + writes);
         event.about(values);
-        event.holds = Optional.of(holds.visible());
+        event.holds = Optional.of(heldValues.visible());
         return event;
     }
 
@@ -128,9 +142,7 @@ final class KeyCopy {
         /** The key's data in each live SSTable that has been read. */
         private SortedMap<SSTableId, Optional<Partition>> sstables = new TreeMap<>();
 
-        private SortedMap<SSTableId, Partition> added = new TreeMap<>();
-        private SortedMap<SSTableId, Partition> removed = new TreeMap<>();
-        private final SortedSet<SSTableId> corrupt = new TreeSet<>();
+        private final SortedSet<SSTableId> corruptSSTables = new TreeSet<>();
 
         OpenTable(TableStore store, SimulatedDisk disk) {
             this.store = store;
@@ -138,52 +150,58 @@ final class KeyCopy {
         }
 
         void start() {
-            var before = holds;
-            var vanished = refresh();
-            if (crashed.isEmpty() && !holds.isEmpty()) {
-                add(Kind.LOADED, holds, "initial data in " + names(added));
+            var before = heldValues;
+            var change = refresh();
+            if (crashedAt.isEmpty() && !heldValues.isEmpty()) {
+                add(Kind.LOADED, heldValues, "initial data in " + names(change.added()));
             }
-            if (crashed.isPresent() && hasEvents) {
-                restart(crashed.get(), vanished, !holds.without(before).isEmpty());
+            if (crashedAt.isPresent() && hasEvents) {
+                addCrashLosses(
+                        crashedAt.get(),
+                        change.vanished(),
+                        !heldValues.without(before).isEmpty());
+                var location = change.added().isEmpty() ? "" : "; in " + names(change.added());
+                add(Kind.RESTARTED, heldValues, "commit log replayed" + location);
             }
-            crashed = Optional.empty();
-            unsynced.clear();
+            crashedAt = Optional.empty();
+            unsyncedWrites.clear();
         }
 
         /**
          * Explains what is gone after a restart. The replay or a compaction can purge an expired tombstone before the
          * table is observed, so the crash is blamed for such a tombstone only if older data has reappeared.
          */
-        private void restart(Duration crash, StoredValues vanished, boolean hasReappeared) {
-            var updates = merge(unsynced.stream().map(Unsynced::update).toList());
+        private void addCrashLosses(Duration crash, StoredValues vanished, boolean hasReappeared) {
+            var updates =
+                    merge(unsyncedWrites.stream().map(UnsyncedWrite::update).toList());
             var durable = vanished.without(
                     StoredValues.of(Partition.of(hasReappeared ? updates : updates.purge(store.readPurge()))));
             var notSynced = vanished.without(durable);
             if (!notSynced.isEmpty()) {
-                add(Kind.LOST, notSynced, "in the crash: the commit log was not synced").at = crash;
+                var event = add(Kind.LOST, notSynced, "in the crash: the commit log was not synced");
+                event.at = crash;
             }
+            if (durable.isEmpty()) {
+                return;
+            }
+
             var damage = store.quarantined()
                     .map(file -> "the table is quarantined: " + file.getMessage())
-                    .or(() -> corrupt.stream().findFirst().map(id -> "SSTable " + id + " is corrupt"));
-            if (damage.isEmpty()
-                    && !durable.isEmpty()
-                    && durable.without(durable.tombstones()).isEmpty()) {
+                    .or(() -> corruptSSTables.stream().findFirst().map(id -> "SSTable " + id + " is corrupt"));
+            boolean hasOnlyTombstones = durable.without(durable.tombstones()).isEmpty();
+            if (damage.isEmpty() && hasOnlyTombstones) {
                 add(Kind.COMPACTED, durable, "tombstone purged or lost before the node had started")
                         .mark(Mark.TOMBSTONE_PURGED);
-            } else if (!durable.isEmpty()) {
+            } else {
                 add(Kind.LOST, durable, damage.orElse("missing after the restart, although an fsync had been issued"));
             }
-            add(
-                    Kind.RESTARTED,
-                    holds,
-                    added.isEmpty() ? "commit log replayed" : "commit log replayed; in " + names(added));
         }
 
         @Override
         public void logged(Partition update, CommitLogPosition position) {
             if (isObserved(update)) {
                 refresh();
-                unsynced.add(new Unsynced(update, position));
+                unsyncedWrites.add(new UnsyncedWrite(update, position));
                 var purpose = onArrived(update);
                 add(purpose.kind(), StoredValues.of(update), purpose.detail());
             }
@@ -198,18 +216,18 @@ final class KeyCopy {
 
         /** Returns the purpose of an update that has reached the storage engine. */
         private Purpose onArrived(Partition update) {
-            Optional.ofNullable(unlogged.remove(update)).ifPresent(draft::remove);
+            Optional.ofNullable(unloggedUpdates.remove(update)).ifPresent(draft::remove);
             return purposes.getOrDefault(update, new Purpose(Kind.LOGGED, ""));
         }
 
         @Override
         public void synced(CommitLogPosition durable) {
-            var covered = unsynced.stream()
+            var syncedWrites = unsyncedWrites.stream()
                     .filter(write -> !write.position().isAfter(durable))
                     .toList();
-            if (isCurrent() && !covered.isEmpty()) {
-                unsynced.removeIf(write -> !write.position().isAfter(durable));
-                var updates = covered.stream().map(Unsynced::update).toList();
+            if (isCurrent() && !syncedWrites.isEmpty()) {
+                unsyncedWrites.removeIf(write -> !write.position().isAfter(durable));
+                var updates = syncedWrites.stream().map(UnsyncedWrite::update).toList();
                 add(Kind.SYNCED, values(updates), updates.size() == 1 ? "" : updates.size() + " writes");
             }
         }
@@ -217,11 +235,11 @@ final class KeyCopy {
         @Override
         public void flushed(List<SSTableReader> written) {
             if (isCurrent()) {
-                var vanished = refresh();
-                if (!added.isEmpty()) {
-                    add(Kind.FLUSHED, values(added.values()), "to " + names(added));
+                var change = refresh();
+                if (!change.added().isEmpty()) {
+                    add(Kind.FLUSHED, values(change.added().values()), "to " + names(change.added()));
                 }
-                lose(vanished, "in a flush");
+                addLoss(change.vanished(), "in a flush");
             }
         }
 
@@ -230,7 +248,9 @@ final class KeyCopy {
             if (!isCurrent()) {
                 return;
             }
-            refresh();
+            var change = refresh();
+            var added = change.added();
+            var removed = change.removed();
             if (!removed.isEmpty()) {
                 add(Kind.CLEANED, values(removed.values()), "set aside as an old copy in " + names(removed));
             } else if (!added.isEmpty()) {
@@ -243,48 +263,53 @@ final class KeyCopy {
             if (!isCurrent()) {
                 return;
             }
-            var vanished = refresh();
-            if (isCleanup && !removed.isEmpty() && added.isEmpty()) {
-                add(Kind.CLEANED, values(removed.values()), "removed from " + names(removed) + " by cleanup");
-            } else if (!removed.isEmpty()) {
-                var purged = vanished.tombstones();
-                String detail = names(removed) + (added.isEmpty() ? "" : " to " + names(added));
-                if (purged.isEmpty()) {
-                    addRewrite(values(added.values()), detail);
-                } else {
-                    add(Kind.COMPACTED, purged, "tombstone purged; " + detail).mark(Mark.TOMBSTONE_PURGED);
-                }
-                lose(vanished.without(purged), "in a compaction");
+            var change = refresh();
+            var added = change.added();
+            var removed = change.removed();
+            if (removed.isEmpty()) {
+                return;
             }
+            if (isCleanup && added.isEmpty()) {
+                add(Kind.CLEANED, values(removed.values()), "removed from " + names(removed) + " by cleanup");
+                return;
+            }
+
+            var purged = change.vanished().tombstones();
+            String detail = names(removed) + (added.isEmpty() ? "" : " to " + names(added));
+            if (purged.isEmpty()) {
+                addRewrite(values(added.values()), detail);
+            } else {
+                add(Kind.COMPACTED, purged, "tombstone purged; " + detail).mark(Mark.TOMBSTONE_PURGED);
+            }
+            addLoss(change.vanished().without(purged), "in a compaction");
         }
 
         /** Adds a compaction that purges nothing. Consecutive ones with the same output share an event. */
         private void addRewrite(StoredValues output, String detail) {
-            var last = rewrites;
-            if (last != null
-                    && output.without(last.output()).isEmpty()
-                    && last.output().without(output).isEmpty()) {
-                rewrites = new Rewrites(last.line(), output, last.count() + 1);
-                last.line()
-                        .amend(
-                                Kind.COMPACTED,
-                                (last.count() + 1) + " times until " + Amounts.timestamp(draft.now()) + ", last "
-                                        + detail);
+            var previous = rewrites;
+            if (previous != null && previous.hasOutput(output)) {
+                int count = previous.count() + 1;
+                rewrites = new Rewrites(previous.event(), output, count);
+                var summary = count + " times until " + Amounts.timestamp(draft.now()) + ", last " + detail;
+                previous.event().amend(Kind.COMPACTED, summary);
             } else {
                 rewrites = new Rewrites(add(Kind.COMPACTED, output, detail), output, 1);
             }
         }
 
-        private void lose(StoredValues vanished, String detail) {
+        private void addLoss(StoredValues vanished, String detail) {
             if (!vanished.isEmpty()) {
-                add(Kind.LOST, vanished, corrupt.isEmpty() ? detail : "SSTable " + corrupt.last() + " is corrupt");
+                add(
+                        Kind.LOST,
+                        vanished,
+                        corruptSSTables.isEmpty() ? detail : "SSTable " + corruptSSTables.last() + " is corrupt");
             }
         }
 
         @Override
         public void received(String plan, NodeId peer) {
             if (isCurrent()) {
-                refresh();
+                var added = refresh().added();
                 if (!added.isEmpty()) {
                     add(
                             streams.delivered(plan, peer, node),
@@ -309,12 +334,13 @@ final class KeyCopy {
         }
 
         private void addRead(Partition result, boolean isRange) {
-            var returned = StoredValues.of(result);
-            var readable = StoredValues.of(Partition.of(merge(versions()).purge(store.readPurge())));
+            var returnedValues = StoredValues.of(result);
+            var readableValues = StoredValues.of(Partition.of(merge(versions()).purge(store.readPurge())));
             var details = new ArrayList<String>();
-            boolean omitsTombstone = !holds.visibleTombstones()
-                    .without(readable)
-                    .without(returned)
+            boolean omitsTombstone = !heldValues
+                    .visibleTombstones()
+                    .without(readableValues)
+                    .without(returnedValues)
                     .isEmpty();
             if (omitsTombstone) {
                 details.add("omits a tombstone that is older than gc_grace");
@@ -322,22 +348,22 @@ final class KeyCopy {
             if (isRange) {
                 details.add("range read");
             }
-            var line = add(Kind.READ, returned, String.join("; ", details));
+            var event = add(Kind.READ, returnedValues, String.join("; ", details));
             if (omitsTombstone) {
-                line.mark(Mark.TOMBSTONE_OMITTED);
+                event.mark(Mark.TOMBSTONE_OMITTED);
             }
         }
 
         private boolean isCurrent() {
-            return this == current;
+            return this == currentTable;
         }
 
         private boolean isObserved(Partition partition) {
             return isCurrent() && partition.key().equals(key);
         }
 
-        /** Reads what the node holds now and which SSTables with the key have changed. Returns what it no longer holds. */
-        private StoredValues refresh() {
+        /** Reads what the node holds now, and returns the change since the previous call. */
+        private Change refresh() {
             var live = new TreeMap<SSTableId, Optional<Partition>>();
             for (var sstable : store.liveSSTables()) {
                 var cached = sstables.get(sstable.id());
@@ -345,14 +371,15 @@ final class KeyCopy {
                     live.put(sstable.id(), cached == null ? disk.inspect(() -> find(sstable)) : cached);
                 }
             }
-            added = onlyIn(live, sstables);
-            removed = onlyIn(sstables, live);
+            var added = onlyIn(live, sstables);
+            var removed = onlyIn(sstables, live);
             sstables = live;
+
             var versions = versions();
             versions.forEach(copies::rememberRows);
-            var before = holds;
-            holds = values(versions);
-            return before.without(holds);
+            var before = heldValues;
+            heldValues = values(versions);
+            return new Change(added, removed, before.without(heldValues));
         }
 
         private List<Partition> versions() {
@@ -374,7 +401,7 @@ final class KeyCopy {
                     }
                 }
             } catch (IOException | UncheckedIOException unreadable) {
-                corrupt.add(sstable.id());
+                corruptSSTables.add(sstable.id());
             }
             return Optional.empty();
         }
@@ -392,11 +419,12 @@ final class KeyCopy {
     }
 
     private static SortedMap<SSTableId, Partition> onlyIn(
-            SortedMap<SSTableId, Optional<Partition>> some, SortedMap<SSTableId, Optional<Partition>> others) {
-        var only = new TreeMap<SSTableId, Partition>();
-        some.forEach((id, version) ->
-                version.filter(any -> !others.containsKey(id)).ifPresent(partition -> only.put(id, partition)));
-        return only;
+            SortedMap<SSTableId, Optional<Partition>> sstables,
+            SortedMap<SSTableId, Optional<Partition>> otherSSTables) {
+        var difference = new TreeMap<SSTableId, Partition>();
+        sstables.forEach((id, version) -> version.filter(any -> !otherSSTables.containsKey(id))
+                .ifPresent(partition -> difference.put(id, partition)));
+        return difference;
     }
 
     private static String names(SortedMap<SSTableId, Partition> sstables) {

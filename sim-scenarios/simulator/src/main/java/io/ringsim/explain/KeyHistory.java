@@ -125,8 +125,8 @@ public record KeyHistory(
             Optional<Duration> until,
             Optional<Mark> mark,
             Optional<Focus> focus) {
-        public boolean has(Mark wanted) {
-            return mark.equals(Optional.of(wanted));
+        public boolean has(Mark expectedMark) {
+            return mark.equals(Optional.of(expectedMark));
         }
     }
 }

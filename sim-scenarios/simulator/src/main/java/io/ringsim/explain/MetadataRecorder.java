@@ -58,7 +58,9 @@ public final class MetadataRecorder implements RunListener {
         }
     }
 
-    private final Map<LogHistory.Link, ClusterMetadata> seen = new TreeMap<>();
+    private static final String SCHEMA = "ringsim/explain-metadata/1";
+
+    private final Map<LogHistory.Link, ClusterMetadata> metadataByLink = new TreeMap<>();
     private final List<Entry> entries = new ArrayList<>();
     private final List<RunEvent.InvariantViolated> violations = new ArrayList<>();
 
@@ -103,18 +105,20 @@ public final class MetadataRecorder implements RunListener {
     }
 
     private void add(Duration now, NodeId node, ClusterMetadata entry) {
-        var links = entry.history().links();
-        if (seen.putIfAbsent(entry.history().newest(), entry) == null) {
-            var parent =
-                    links.size() == 1 ? Optional.<LogHistory.Link>empty() : Optional.of(links.get(links.size() - 2));
-            entries.add(new Entry(
-                    now,
-                    entry.epoch(),
-                    hash(entry.history().newest()),
-                    parent.map(MetadataRecorder::hash).orElse(""),
-                    node,
-                    parent.map(seen::get).map(entry::changesSince).orElseGet(() -> "voters " + entry.voterNames())));
+        var link = entry.history().newest();
+        if (metadataByLink.containsKey(link)) {
+            return;
         }
+        metadataByLink.put(link, entry);
+
+        var links = entry.history().links();
+        Optional<LogHistory.Link> parent =
+                links.size() == 1 ? Optional.empty() : Optional.of(links.get(links.size() - 2));
+        var parentHash = parent.map(MetadataRecorder::hash).orElse("");
+        var change = parent.map(metadataByLink::get)
+                .map(entry::changesSince)
+                .orElseGet(() -> "voters " + entry.voterNames());
+        entries.add(new Entry(now, entry.epoch(), hash(link), parentHash, node, change));
     }
 
     private static String hash(LogHistory.Link link) {
@@ -127,30 +131,27 @@ public final class MetadataRecorder implements RunListener {
         replay.faults().forEach(fault -> events.addAll(HistoryRecorder.entries(fault, replay.virtualTime())));
         replay.operations().forEach(operation -> events.add(HistoryRecorder.beginning(operation)));
         entries.forEach(entry -> events.add(entry.asEvent()));
-        var involved = replay.failure().filter(Violation::isOfAssertion).map(Violation::nodes);
+        var assertionNodes = replay.failure().filter(Violation::isOfAssertion).map(Violation::nodes);
         visits.forEach((visit, at) -> {
-            if (involved.orElse(List.of()).contains(visit.node())) {
+            if (assertionNodes.orElse(List.of()).contains(visit.node())) {
                 events.add(visit.asEvent(at));
             }
         });
         replay.operations().forEach(operation -> events.add(HistoryRecorder.ending(operation)));
         failure(replay).ifPresent(events::add);
         events.sort(Comparator.comparing(event -> event.at));
-        return new Log(
-                "ringsim/explain-metadata/1",
-                replay.scenario(),
-                replay.seed(),
-                List.copyOf(entries),
-                Excerpt.mark(events));
+
+        return new Log(SCHEMA, replay.scenario(), replay.seed(), List.copyOf(entries), Excerpt.mark(events));
     }
 
     /** Returns the failure of the run, or else its first expected violation. */
     private Optional<DraftEvent> failure(RunResult replay) {
-        var logged = HistoryRecorder.failures(violations, replay).stream();
+        var loggedFailures = HistoryRecorder.failures(violations, replay).stream();
         if (replay.outcome() != RunResult.Verdict.FAILED) {
-            return logged.findFirst();
+            return loggedFailures.findFirst();
         }
-        return logged.filter(event -> event.violation.equals(replay.failure()))
+        return loggedFailures
+                .filter(event -> event.violation.equals(replay.failure()))
                 .findFirst()
                 .or(() -> replay.failure()
                         .map(failure -> DraftEvent.failure(replay.virtualTime(), failure, replay.summary())));

@@ -27,11 +27,10 @@ public record Offender(String check, @JsonUnwrapped DataLocation location) {
 
     /** Returns whether the run failed because of something that names no data. */
     public static boolean isMissing(RunResult run) {
-        return run.outcome() == RunResult.Verdict.FAILED
-                && (first(run).isEmpty()
-                        || run.invariants().stream()
-                                .anyMatch(check -> check.failedFirst()
-                                        && locations(check).findAny().isEmpty()));
+        boolean failedFirstWithoutData = run.invariants().stream()
+                .anyMatch(check ->
+                        check.failedFirst() && locations(check).findAny().isEmpty());
+        return run.outcome() == RunResult.Verdict.FAILED && (first(run).isEmpty() || failedFirstWithoutData);
     }
 
     /** Returns the offenders of all checks: of the invariants, then of the expectations, and failed ones first. */

@@ -24,7 +24,7 @@ final class RangeCopies implements DiskObserver {
     private final Coverage range;
     private final HistoryDraft draft;
     private final RangeStreams streams;
-    private final Map<NodeId, Long> held = new TreeMap<>();
+    private final Map<NodeId, Long> bytesByNode = new TreeMap<>();
 
     RangeCopies(TableId table, TokenRange range, HistoryDraft draft, RangeStreams streams) {
         this.table = table;
@@ -42,22 +42,26 @@ final class RangeCopies implements DiskObserver {
     public void loaded(NodeId node, SizedStore store) {
         long bytes = initialBytes(store);
         if (bytes > 0) {
-            change(node, Kind.LOADED, bytes, "initial data");
+            recordChange(node, Kind.LOADED, bytes, "initial data");
         }
     }
 
     @Override
     public void resized(NodeId node, SizedStore store, Optional<ReceiveId> received) {
         long bytes = initialBytes(store);
-        long before = held.getOrDefault(node, 0L);
-        if (received.isPresent() && bytes != before) {
+        long oldBytes = bytesByNode.getOrDefault(node, 0L);
+        if (received.isPresent() && bytes != oldBytes) {
             var id = received.get();
-            change(node, streams.delivered(id.plan(), id.peer(), node), bytes, streams.describe(id.plan(), id.peer()));
-        } else if (before - bytes > store.table(table).sstables().size()) {
-            // A rewritten SSTable rounds its share of a range that it keeps by up to a byte.
-            change(node, Kind.CLEANED, bytes, "removed by cleanup");
-        } else if (bytes == 0 && before > 0) {
-            change(node, Kind.CLEANED, 0, "removed by cleanup");
+            recordChange(
+                    node, streams.delivered(id.plan(), id.peer(), node), bytes, streams.describe(id.plan(), id.peer()));
+            return;
+        }
+
+        // A rewritten SSTable rounds its share of a range that it keeps by up to a byte.
+        boolean hasShrunk = oldBytes - bytes > store.table(table).sstables().size();
+        boolean isEmptied = bytes == 0 && oldBytes > 0;
+        if (hasShrunk || isEmptied) {
+            recordChange(node, Kind.CLEANED, bytes, "removed by cleanup");
         }
     }
 
@@ -68,16 +72,16 @@ final class RangeCopies implements DiskObserver {
 
     @Override
     public void erased(NodeId node) {
-        if (held.getOrDefault(node, 0L) > 0) {
-            change(node, Kind.LOST, 0, "the disk is replaced with an empty one");
+        if (bytesByNode.getOrDefault(node, 0L) > 0) {
+            recordChange(node, Kind.LOST, 0, "the disk is replaced with an empty one");
         }
     }
 
-    private void change(NodeId node, Kind kind, long bytes, String detail) {
-        long moved = Math.abs(bytes - held.getOrDefault(node, 0L));
-        held.put(node, bytes);
+    private void recordChange(NodeId node, Kind kind, long bytes, String detail) {
+        long changedBytes = Math.abs(bytes - bytesByNode.getOrDefault(node, 0L));
+        bytesByNode.put(node, bytes);
         var event = draft.add(node, kind, detail);
-        event.value = Amounts.bytes(moved);
+        event.value = Amounts.bytes(changedBytes);
         event.holds = Optional.of(bytes == 0 ? StoredValues.NOTHING : Amounts.bytes(bytes));
     }
 

@@ -13,12 +13,12 @@ import java.util.function.Predicate;
 
 /** Records the planned transfers of the observed data, and the sessions that end without delivering it. */
 final class RangeStreams {
-    private record Planned(String plan, NodeId from, NodeId to) {}
+    private record PlannedTransfer(String plan, NodeId from, NodeId to) {}
 
     private final HistoryDraft draft;
     private final Predicate<Transfer> isObserved;
-    private final Map<String, String> operations = new TreeMap<>();
-    private final Set<Planned> undelivered = new LinkedHashSet<>();
+    private final Map<String, String> operationsByPlan = new TreeMap<>();
+    private final Set<PlannedTransfer> undeliveredTransfers = new LinkedHashSet<>();
 
     RangeStreams(HistoryDraft draft, Predicate<Transfer> isObserved) {
         this.draft = draft;
@@ -26,10 +26,13 @@ final class RangeStreams {
     }
 
     void onPlan(RangeStreamer.Stream plan) {
-        operations.put(plan.plan(), plan.operation());
+        operationsByPlan.put(plan.plan(), plan.operation());
         for (var transfer : plan.transfers()) {
-            if (isObserved.test(transfer)
-                    && undelivered.add(new Planned(plan.plan(), transfer.from(), transfer.to()))) {
+            if (!isObserved.test(transfer)) {
+                continue;
+            }
+            boolean isNew = undeliveredTransfers.add(new PlannedTransfer(plan.plan(), transfer.from(), transfer.to()));
+            if (isNew) {
                 draft.add(
                         transfer.to(),
                         Kind.PLANNED,
@@ -40,18 +43,18 @@ final class RangeStreams {
 
     /** Records that a session has delivered the data, and returns the kind of that event. */
     Kind delivered(String plan, NodeId from, NodeId to) {
-        undelivered.remove(new Planned(plan, from, to));
-        return RangeStreamer.REPAIR.equals(operations.get(plan)) ? Kind.REPAIRED : Kind.STREAMED;
+        undeliveredTransfers.remove(new PlannedTransfer(plan, from, to));
+        return RangeStreamer.REPAIR.equals(operationsByPlan.get(plan)) ? Kind.REPAIRED : Kind.STREAMED;
     }
 
     /** Returns the operation and the source of a session: {@code Bootstrap stream from n2}. */
     String describe(String plan, NodeId from) {
-        return operations.getOrDefault(plan, plan) + " stream from " + from;
+        return operationsByPlan.getOrDefault(plan, plan) + " stream from " + from;
     }
 
     void onEnded(NodeId node, RangeStreamer.SessionEnded session) {
         var result = session.result();
-        if (undelivered.remove(new Planned(session.plan(), result.peer(), node))) {
+        if (undeliveredTransfers.remove(new PlannedTransfer(session.plan(), result.peer(), node))) {
             String end = result.completed() ? " completed without this data" : " failed: " + result.failure();
             var event = draft.add(node, Kind.STREAMED, describe(session.plan(), result.peer()) + end);
             event.value = StoredValues.NOTHING;

@@ -20,7 +20,7 @@ final class BaseFiles {
     private static final Pattern VERSION = Pattern.compile("(?m)(^ *|[{,] *)[\"']?ringsim[\"']? *: *[\"']?\\d+\\b");
 
     private final Problems problems;
-    private final List<Path> chain = new ArrayList<>();
+    private final List<Path> visitedFiles = new ArrayList<>();
 
     private BaseFiles(Problems problems) {
         this.problems = problems;
@@ -53,17 +53,13 @@ final class BaseFiles {
         if (hasSeeds) {
             List.of("seed", "seeds").forEach(entries::remove);
         }
-        entries.computeIfPresent(
-                "vary",
-                (key, vary) -> vary.value() instanceof Yaml.Mapping paths
-                        ? new Yaml.Entry(
-                                vary.key(),
-                                without(
-                                        paths,
-                                        paths.entries().keySet().stream()
-                                                .filter(path -> isSet(child, path))
-                                                .toArray(String[]::new)))
-                        : vary);
+        var vary = entries.get("vary");
+        if (vary != null && vary.value() instanceof Yaml.Mapping sweeps) {
+            var fixedPaths = sweeps.entries().keySet().stream()
+                    .filter(path -> isSet(child, path))
+                    .toArray(String[]::new);
+            entries.put("vary", new Yaml.Entry(vary.key(), without(sweeps, fixedPaths)));
+        }
         return new Yaml.Mapping(base.place(), entries);
     }
 
@@ -75,40 +71,46 @@ final class BaseFiles {
 
     private Yaml.Mapping read(Path file, Keys child) {
         var workingDirectory = Path.of("").toAbsolutePath();
-        var shown = file.startsWith(workingDirectory) && !file.equals(workingDirectory)
+        var displayPath = file.startsWith(workingDirectory) && !file.equals(workingDirectory)
                 ? workingDirectory.relativize(file)
                 : file;
-        int first = chain.indexOf(shown);
-        chain.add(shown);
+        int first = visitedFiles.indexOf(displayPath);
+        visitedFiles.add(displayPath);
         if (first >= 0) {
-            var cycle = chain.stream().skip(first).map(Path::toString).collect(Collectors.joining(" -> "));
+            var cycle = visitedFiles.stream().skip(first).map(Path::toString).collect(Collectors.joining(" -> "));
             throw BadInputException.at(
                     child.placeOfValue(KEY),
                     "the files extend each other in a cycle: " + cycle,
                     "remove extends from one of them");
         }
+
+        var document = Yaml.read(readScenarioSource(displayPath, child), problems);
+        document.ifPresent(root -> Keys.of(root, "a base file", problems));
+        problems.throwIfAny();
+
+        var folder = file.resolve("..").normalize();
+        return (Yaml.Mapping) resolve(withAbsoluteImports((Yaml.Mapping) document.orElseThrow(), folder), folder);
+    }
+
+    private static Source readScenarioSource(Path displayPath, Keys child) {
         Source source;
         try {
-            source = Source.read(shown);
+            source = Source.read(displayPath);
         } catch (BadInputException unreadable) {
             var problem = unreadable.problems().get(0);
             throw BadInputException.at(
                     child.placeOfValue(KEY),
-                    "base " + shown + ": " + problem.what(),
+                    "base " + displayPath + ": " + problem.what(),
                     "give the path of a YAML file, relative to this file",
                     unreadable);
         }
         if (!isScenario(source)) {
             throw BadInputException.at(
                     child.placeOfValue(KEY),
-                    "base " + shown + " is not a scenario",
+                    "base " + displayPath + " is not a scenario",
                     "name a scenario file; if it is one, add ringsim: 1 to it to see its errors");
         }
-        var document = Yaml.read(source, problems);
-        document.ifPresent(root -> Keys.of(root, "a base file", problems));
-        problems.throwIfAny();
-        var folder = file.resolve("..").normalize();
-        return (Yaml.Mapping) resolve(withAbsoluteImports((Yaml.Mapping) document.orElseThrow(), folder), folder);
+        return source;
     }
 
     /** Returns whether a file declares the format or has only its keys. Errors must not quote any other file, which may be private. */
@@ -142,13 +144,16 @@ final class BaseFiles {
             return child;
         }
         var entries = new LinkedHashMap<>(inherited.entries());
-        changes.entries()
-                .forEach((key, entry) -> entries.merge(
-                        key,
-                        entry,
-                        (old, change) -> change.value() instanceof Yaml.Scalar scalar && scalar.isNull()
-                                ? null
-                                : new Yaml.Entry(change.key(), merge(old.value(), change.value()))));
+        changes.entries().forEach((key, change) -> {
+            var old = entries.get(key);
+            if (old == null) {
+                entries.put(key, change);
+            } else if (change.value() instanceof Yaml.Scalar scalar && scalar.isNull()) {
+                entries.remove(key);
+            } else {
+                entries.put(key, new Yaml.Entry(change.key(), merge(old.value(), change.value())));
+            }
+        });
         return new Yaml.Mapping(child.place(), entries);
     }
 

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads the steps {@code read}, {@code write}, {@code wait} and {@code move-clients}. */
+/** Reads the steps {@code read}, {@code write}, {@code wait} and {@code readMove-clients}. */
 final class ClientStepReader {
     private static final int TEXT_MAX = 200;
 
@@ -43,31 +43,31 @@ final class ClientStepReader {
             return Optional.of(new ClientStep.Wait());
         }
         if (name.equals(ClientStep.Move.NAME)) {
-            return move(step, symbols);
+            return readMove(step, symbols);
         }
         step.require("node", "name the coordinator, such as node: n1");
         var node = step.value("node").flatMap(value -> symbols.node(value, "node"));
-        var key = text(step, "key");
-        var value = name.equals("write") ? text(step, "value") : Optional.<String>empty();
-        var level = step.read("consistency", text -> level(name, text)).orElse(ConsistencyLevel.QUORUM);
-        var table = table(step, symbols.rowTables());
+        var key = readText(step, "key");
+        var value = name.equals("write") ? readText(step, "value") : Optional.<String>empty();
+        var level = step.read("consistency", text -> parseLevel(name, text)).orElse(ConsistencyLevel.QUORUM);
+        var table = readTable(step, symbols.rowTables());
         return node.isPresent() && key.isPresent() && table.isPresent()
                 ? Optional.of(new ClientStep.Send(node.get(), table.get(), key.get(), value, level))
                 : Optional.empty();
     }
 
-    private static Optional<ClientStep> move(Keys step, ScenarioSymbols symbols) {
+    private static Optional<ClientStep> readMove(Keys step, ScenarioSymbols symbols) {
         step.require("dc", "name the datacenter to move to, such as dc: dc2");
         var datacenter = step.read("dc", symbols::datacenter);
         var move = new ClientStep.Move(step.text("workload"), datacenter.orElse(""));
         var names = symbols.workloads().stream().map(Workload::name).toList();
-        var moved = symbols.workloads().stream().filter(move::moves).toList();
+        var movedWorkloads = symbols.workloads().stream().filter(move::moves).toList();
         if (!symbols.hasClients()) {
             step.error("do", "the scenario has no clients to move", "add workload: { dc: dc1 }");
-        } else if (moved.isEmpty() && !names.isEmpty()) {
+        } else if (movedWorkloads.isEmpty() && !names.isEmpty()) {
             var name = move.workload().orElseThrow();
             step.error("workload", "unknown workload " + name, Suggestion.remedy(name, names));
-        } else if (moved.stream()
+        } else if (movedWorkloads.stream()
                 .anyMatch(workload -> !workload.policy().coordinators().isEmpty())) {
             step.error("do", "clients with fixed coordinators cannot move", "use dc in place of coordinators");
         }
@@ -76,7 +76,7 @@ final class ClientStepReader {
         return datacenter.map(name -> move);
     }
 
-    private static Optional<String> text(Keys step, String key) {
+    private static Optional<String> readText(Keys step, String key) {
         step.require(key, "use " + key + ": alice");
         return step.read(key, text -> {
             if (text.isEmpty() || text.length() > TEXT_MAX || text.chars().anyMatch(Character::isISOControl)) {
@@ -94,7 +94,7 @@ final class ClientStepReader {
                 .toList();
     }
 
-    private static ConsistencyLevel level(String name, String text) {
+    private static ConsistencyLevel parseLevel(String name, String text) {
         return Suggestion.sameWord(text, levels(name))
                 .map(ConsistencyLevel::valueOf)
                 .orElseThrow(() -> new MalformedTextException(
@@ -102,7 +102,7 @@ final class ClientStepReader {
                         "use " + String.join(", ", levels(name))));
     }
 
-    private static Optional<TableId> table(Keys step, List<TableId> tables) {
+    private static Optional<TableId> readTable(Keys step, List<TableId> tables) {
         var name = step.text("table");
         var matching = tables.stream()
                 .filter(table -> name.map(table.toString()::equals).orElse(true))

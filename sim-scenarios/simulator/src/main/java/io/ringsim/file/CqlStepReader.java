@@ -33,19 +33,21 @@ final class CqlStepReader {
     static Optional<CqlStep.Kind> kindOf(Keys step) {
         var name = step.peek("do").orElse(null) instanceof Yaml.Scalar word ? word.text() : "";
         return Stream.of(CqlStep.Kind.values())
-                .filter(kind -> kind.word().equals(name))
-                .filter(kind -> switch (kind) {
-                    case ALTER -> step.peek("table").isPresent();
-                    case WRITE ->
-                        step.peek("rows").isPresent()
-                                || (step.peek("table").isPresent()
-                                        && step.peek("key").isEmpty()
-                                        && step.peek("value").isEmpty());
-                    case READ ->
-                        step.peek("table").isPresent() && step.peek("key").isEmpty();
-                    case CREATE, DROP, TRUNCATE, CREATE_INDEX, DROP_INDEX, DELETE -> true;
-                })
+                .filter(kind -> kind.word().equals(name) && isStatement(kind, step))
                 .findFirst();
+    }
+
+    private static boolean isStatement(CqlStep.Kind kind, Keys step) {
+        boolean hasTable = step.peek("table").isPresent();
+        boolean targetsWholeTable = hasTable && step.peek("key").isEmpty();
+        return switch (kind) {
+            case ALTER -> hasTable;
+            case WRITE ->
+                step.peek("rows").isPresent()
+                        || (targetsWholeTable && step.peek("value").isEmpty());
+            case READ -> targetsWholeTable;
+            case CREATE, DROP, TRUNCATE, CREATE_INDEX, DROP_INDEX, DELETE -> true;
+        };
     }
 
     static Optional<CqlStep> read(CqlStep.Kind kind, Keys step, ScenarioSymbols symbols) {
@@ -58,9 +60,10 @@ final class CqlStepReader {
                     "CQL needs nodes that store rows",
                     "add a table such as users: { rows: 100, row: 1KiB }, or use membership: akka-cluster");
         }
+
         step.require("table", "use table: t");
         step.require("node", "name the coordinator, such as node: n1");
-        var table = step.read("table", name -> table(name, symbols));
+        var table = step.read("table", name -> parseTable(name, symbols));
         var node = step.value("node")
                 .flatMap(value -> symbols.target(value, "node").stream().findFirst());
         var rows = kind.changesRows() && step.require("rows", "use rows: 100")
@@ -69,8 +72,12 @@ final class CqlStepReader {
         int first = kind.changesRows()
                 ? step.read("first", text -> Units.count(text, 0, ROWS_MAX)).orElse(0)
                 : 0;
-        return table.flatMap(id -> node.flatMap(via ->
-                rows.map(rowCount -> new CqlStep(kind, id, !symbols.isKeyspace(id.keyspace()), via, first, rowCount))));
+        if (table.isEmpty() || node.isEmpty() || rows.isEmpty()) {
+            return Optional.empty();
+        }
+
+        boolean ownsKeyspace = !symbols.isKeyspace(table.get().keyspace());
+        return Optional.of(new CqlStep(kind, table.get(), ownsKeyspace, node.get(), first, rows.get()));
     }
 
     /** A keyspace that the step creates needs a name that CQL accepts. */
@@ -78,7 +85,7 @@ final class CqlStepReader {
         return keyspace == null || symbols.isKeyspace(keyspace) || keyspace.matches("[A-Za-z]\\w{0,47}");
     }
 
-    private static TableId table(String name, ScenarioSymbols symbols) {
+    private static TableId parseTable(String name, ScenarioSymbols symbols) {
         var parts = TABLE.matcher(name);
         if (!parts.matches() || symbols.keyspaceNames().isEmpty() || !isUsable(parts.group(1), symbols)) {
             throw new MalformedTextException(

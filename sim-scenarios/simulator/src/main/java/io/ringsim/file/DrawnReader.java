@@ -41,7 +41,7 @@ final class DrawnReader {
         }
         return ConfigurationGenerator.KEYS.stream()
                 .filter(requested::contains)
-                .filter(reader::isOpen)
+                .filter(reader::isDrawn)
                 .toList();
     }
 
@@ -69,10 +69,11 @@ final class DrawnReader {
         };
     }
 
-    private boolean isOpen(String key) {
+    private boolean isDrawn(String key) {
         boolean isDrawable = switch (key) {
-            case DATACENTERS -> root.peekAll("ring.datacenters.*").size() == 1 && isOpen(REPLICATION) && isCounted();
-            case RACKS, NUM_TOKENS -> isCounted();
+            case DATACENTERS ->
+                root.peekAll("ring.datacenters.*").size() == 1 && isDrawn(REPLICATION) && onlyCountsNodes();
+            case RACKS, NUM_TOKENS -> onlyCountsNodes();
             case TOKEN_ALLOCATOR -> has("ring");
             case REPLICATION -> has("keyspaces");
             default -> true;
@@ -81,7 +82,7 @@ final class DrawnReader {
     }
 
     /** Returns whether the file only counts its nodes. Named nodes, tokens and steps that add nodes fix the layout. */
-    private boolean isCounted() {
+    private boolean onlyCountsNodes() {
         boolean addsNodes = root.peekAll("timeline.*.do").stream()
                 .flatMap(name -> OperationKind.named(name.inline()).stream())
                 .anyMatch(kind -> kind.has(OperationKind.Effect.JOINS));

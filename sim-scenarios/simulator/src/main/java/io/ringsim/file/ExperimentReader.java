@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -69,13 +70,13 @@ public final class ExperimentReader {
     static Experiment read(Yaml written, Path folder, List<String> overrides, List<String> varied, Problems problems) {
         PluginChecks.checkInstalled();
         var reader = new ExperimentReader(written.place().source(), written, folder, overrides, problems);
-        Yaml document = reader.resolved(written, problems);
+        Yaml document = reader.resolveBase(written, problems);
         problems.throwIfAny();
         Optional<Keys> keys = Keys.of(document, "", problems);
         problems.throwIfAny();
-        var variedKeys = reader.variedKeys(keys.orElseThrow(), varied);
-        var seeds = reader.seeds(keys.orElseThrow());
-        var variants = reader.variants(document, variedKeys);
+        var variedKeys = reader.readVariedKeys(keys.orElseThrow(), varied);
+        var seeds = reader.readSeeds(keys.orElseThrow());
+        var variants = reader.readVariants(document, variedKeys);
         problems.throwIfAny();
         return new Experiment(variants, seeds);
     }
@@ -102,7 +103,7 @@ public final class ExperimentReader {
     }
 
     /** Returns a document with its base files, and with the overrides that select the base and the runs. */
-    private Yaml resolved(Yaml document, Problems documentProblems) {
+    private Yaml resolveBase(Yaml document, Problems documentProblems) {
         Yaml rebased = Overrides.apply(
                 document, overrides.stream().filter(SELECTS_BASE).toList(), documentProblems);
         return Overrides.apply(
@@ -111,7 +112,7 @@ public final class ExperimentReader {
                 documentProblems);
     }
 
-    private Yaml overridden(Yaml document, Problems documentProblems) {
+    private Yaml applyOverrides(Yaml document, Problems documentProblems) {
         return Overrides.apply(
                 document,
                 overrides.stream()
@@ -120,7 +121,7 @@ public final class ExperimentReader {
                 documentProblems);
     }
 
-    private Optional<SeedRange> seeds(Keys keys) {
+    private Optional<SeedRange> readSeeds(Keys keys) {
         var seeds = keys.read("seeds", ExperimentReader::seedRange);
         if (keys.has("seed") && keys.has("seeds") && isSet("seed") == isSet("seeds")) {
             keys.error("seeds", "seed and seeds cannot be used together", "remove one of them");
@@ -132,26 +133,43 @@ public final class ExperimentReader {
         return overrides.stream().anyMatch(setting -> setting.startsWith(path + "="));
     }
 
-    private List<VariedKey> variedKeys(Keys keys, List<String> options) {
+    private List<VariedKey> readVariedKeys(Keys keys, List<String> options) {
         var byPath = new LinkedHashMap<String, VariedKey>();
         NamedVariants.read(keys, problems).ifPresent(key -> byPath.put(key.path(), key));
-        keys.map("vary")
-                .ifPresent(vary ->
-                        vary.forEach((path, values) -> VariedKey.of(path, vary.placeOf(path), values, problems)
-                                .filter(key -> !isSet(path))
-                                .ifPresent(key -> byPath.put(path, key))));
+        keys.map("vary").ifPresent(vary -> addKeysOfFile(vary, byPath));
+        addKeysOfOptions(options, byPath);
+
+        var variedKeys = List.copyOf(byPath.values());
+        checkVariantCount(variedKeys);
+        return variedKeys;
+    }
+
+    private void addKeysOfFile(Keys vary, Map<String, VariedKey> byPath) {
+        vary.forEach((path, values) -> {
+            var key = VariedKey.of(path, vary.placeOf(path), values, problems);
+            if (key.isPresent() && !isSet(path)) {
+                byPath.put(path, key.get());
+            }
+        });
+    }
+
+    private void addKeysOfOptions(List<String> options, Map<String, VariedKey> byPath) {
         var variedPaths = new HashSet<String>();
         for (String option : options) {
             VariedKey.ofOption(option, problems).ifPresent(key -> {
-                if (isSet(key.path()) || !variedPaths.add(key.path())) {
+                boolean isRepeated = !variedPaths.add(key.path());
+                if (isRepeated || isSet(key.path())) {
                     problems.error(
                             key.place(), key.path() + " is given twice", "use one --set or one --vary for each key");
                 }
                 byPath.put(key.path(), key);
             });
         }
+    }
+
+    private void checkVariantCount(List<VariedKey> keys) {
         long count = 1;
-        for (var key : byPath.values()) {
+        for (var key : keys) {
             count *= key.values().size();
             if (count > MAX_VARIANTS) {
                 problems.error(
@@ -161,26 +179,19 @@ public final class ExperimentReader {
                 problems.throwIfAny();
             }
         }
-        return List.copyOf(byPath.values());
     }
 
-    private List<Variant> variants(Yaml document, List<VariedKey> keys) {
+    private List<Variant> readVariants(Yaml document, List<VariedKey> keys) {
         if (keys.isEmpty()) {
-            Yaml changed = overridden(document, problems);
+            Yaml variantDocument = applyOverrides(document, problems);
             problems.throwIfAny();
             return List.of(new Variant(
-                    ScenarioReader.read(changed, source, folder, problems), Collections.emptyMap(), List.of()));
+                    ScenarioReader.read(variantDocument, source, folder, problems), Collections.emptyMap(), List.of()));
         }
-        List<List<Yaml>> combinations = List.of(List.of());
-        for (var key : keys) {
-            combinations = combinations.stream()
-                    .flatMap(start -> key.values().stream()
-                            .map(value -> Stream.concat(start.stream(), Stream.of(value))
-                                    .toList()))
-                    .toList();
-        }
+
+        var combinations = combinationsOf(keys);
         var variants = new ArrayList<Variant>();
-        combinations.forEach(values -> variant(document, keys, values).ifPresent(variants::add));
+        combinations.forEach(values -> readVariant(document, keys, values).ifPresent(variants::add));
         int count = combinations.size();
         occurrences.forEach(
                 (problem, where) -> problems.add(where.size() == count ? problem : inVariants(problem, where)));
@@ -188,49 +199,82 @@ public final class ExperimentReader {
         return variants;
     }
 
-    /** Reads one combination. Later layers win: the base, the file, the named variant, {@code --set}, the varied keys. */
-    private Optional<Variant> variant(Yaml document, List<VariedKey> keys, List<Yaml> values) {
+    /** Returns the Cartesian product of the keys' values, with the last key changing fastest. */
+    private static List<List<Yaml>> combinationsOf(List<VariedKey> keys) {
+        List<List<Yaml>> combinations = List.of(List.of());
+        for (var key : keys) {
+            var longerCombinations = new ArrayList<List<Yaml>>();
+            for (var prefix : combinations) {
+                for (var value : key.values()) {
+                    longerCombinations.add(
+                            Stream.concat(prefix.stream(), Stream.of(value)).toList());
+                }
+            }
+            combinations = longerCombinations;
+        }
+        return combinations;
+    }
+
+    /** Reads one combination, or records its errors and returns empty. */
+    private Optional<Variant> readVariant(Yaml document, List<VariedKey> keys, List<Yaml> values) {
         var texts = new LinkedHashMap<String, String>();
         var settings = new ArrayList<String>();
-        var outerFirst = new TreeMap<String, Yaml.Entry>();
+        var entriesByPath = new TreeMap<String, Yaml.Entry>();
         for (int i = 0; i < keys.size(); i++) {
             var key = keys.get(i);
             texts.put(key.path(), key.label(values.get(i)));
             settings.add(key.path() + "=" + values.get(i).inline());
-            outerFirst.put(key.path(), new Yaml.Entry(key.place(), values.get(i)));
+            entriesByPath.put(key.path(), new Yaml.Entry(key.place(), values.get(i)));
         }
+
         var variantProblems = new Problems();
-        var base = outerFirst.remove(BaseFiles.KEY);
-        var name = outerFirst.remove(Variant.KEY);
-        Yaml changed = base == null
-                ? document
-                : resolved(
-                        Overrides.set(written, BaseFiles.KEY, base.value(), base.key(), variantProblems),
-                        variantProblems);
-        changed = overridden(
-                name == null ? changed : NamedVariants.apply(changed, name.value(), variantProblems), variantProblems);
-        for (var entry : outerFirst.entrySet()) {
-            var nested = overrides.stream()
-                    .filter(setting -> setting.startsWith(entry.getKey() + "."))
-                    .toList();
-            var value = entry.getValue();
-            changed = Overrides.apply(
-                    Overrides.set(changed, entry.getKey(), value.value(), value.key(), variantProblems),
-                    nested,
-                    variantProblems);
-        }
+        Yaml variantDocument = applyLayers(document, entriesByPath, variantProblems);
         try {
             variantProblems.throwIfAny();
-            var scenario = ScenarioReader.read(changed, source, folder, variantProblems);
-            note(variantProblems.warnings(), texts);
+            var scenario = ScenarioReader.read(variantDocument, source, folder, variantProblems);
+            recordProblems(variantProblems.warnings(), texts);
             return Optional.of(new Variant(scenario, texts, settings));
         } catch (BadInputException invalid) {
-            note(invalid.problems(), texts);
+            recordProblems(invalid.problems(), texts);
             return Optional.empty();
         }
     }
 
-    private void note(List<Problem> variantProblems, Map<String, String> values) {
+    /**
+     * Returns the document of a variant. Later layers win: the base, the file, the named variant, {@code --set}, the varied
+     * keys.
+     *
+     * @param variedValues the values by path; in this order, a mapping is set before the keys inside it
+     */
+    private Yaml applyLayers(Yaml document, SortedMap<String, Yaml.Entry> variedValues, Problems variantProblems) {
+        var otherValues = new TreeMap<>(variedValues);
+        var base = otherValues.remove(BaseFiles.KEY);
+        var name = otherValues.remove(Variant.KEY);
+
+        Yaml result = document;
+        if (base != null) {
+            result = resolveBase(
+                    Overrides.set(written, BaseFiles.KEY, base.value(), base.key(), variantProblems), variantProblems);
+        }
+        if (name != null) {
+            result = NamedVariants.apply(result, name.value(), variantProblems);
+        }
+        result = applyOverrides(result, variantProblems);
+
+        for (var entry : otherValues.entrySet()) {
+            var path = entry.getKey();
+            var value = entry.getValue();
+            result = Overrides.set(result, path, value.value(), value.key(), variantProblems);
+            // The value has replaced the overrides inside it.
+            var nestedOverrides = overrides.stream()
+                    .filter(setting -> setting.startsWith(path + "."))
+                    .toList();
+            result = Overrides.apply(result, nestedOverrides, variantProblems);
+        }
+        return result;
+    }
+
+    private void recordProblems(List<Problem> variantProblems, Map<String, String> values) {
         variantProblems.stream()
                 .distinct()
                 .forEach(problem -> occurrences

@@ -33,11 +33,14 @@ final class HardwareKeys {
             KeyType.of("size", text -> Units.size(text, 0, 1L << 30), Units::formatSize);
     private static final String CAPACITY = MappingSchema.either("size", "{ \"const\": \"unknown\" }");
 
-    /** The sections by key, in the order in which they are written. Each changes a part of the base model. */
-    private static final List<Map.Entry<String, Function<Model, Form<Model>>>> SECTIONS = List.of(
-            Map.entry("network", HardwareKeys::network),
-            Map.entry("disk", HardwareKeys::disk),
-            Map.entry("cpu", HardwareKeys::cpu));
+    /** A section of {@code model}, and the form that changes a part of a base model to the section's values. */
+    private record Section(String key, Function<Model, Form<Model>> form) {}
+
+    /** The sections, in the order in which they are written. */
+    private static final List<Section> SECTIONS = List.of(
+            new Section("network", HardwareKeys::network),
+            new Section("disk", HardwareKeys::disk),
+            new Section("cpu", HardwareKeys::cpu));
 
     private HardwareKeys() {}
 
@@ -45,8 +48,8 @@ final class HardwareKeys {
     static Model read(Keys keys, Model base, ScenarioSymbols symbols) {
         var model = base;
         for (var section : SECTIONS) {
-            var form = section.getValue().apply(model);
-            model = OverrideReader.section(keys, section.getKey())
+            var form = section.form().apply(model);
+            model = OverrideReader.section(keys, section.key())
                     .flatMap(sectionKeys -> form.readAll(sectionKeys, symbols))
                     .orElse(model);
         }
@@ -58,15 +61,14 @@ final class HardwareKeys {
         var schema = MappingSchema.EMPTY;
         for (var section : SECTIONS) {
             schema = schema.optionalKey(
-                    section.getKey(),
-                    section.getValue().apply(defaults).schema().json());
+                    section.key(), section.form().apply(defaults).schema().json());
         }
         return schema;
     }
 
     static void write(Model model, BlockYaml yaml) {
         SECTIONS.forEach(section ->
-                yaml.section(section.getKey(), section.getValue().apply(model).write(model)));
+                yaml.section(section.key(), section.form().apply(model).write(model)));
     }
 
     private static Form<Model> network(Model model) {
@@ -129,18 +131,26 @@ final class HardwareKeys {
         var byNode =
                 keys.value("capacity").filter(Yaml.Mapping.class::isInstance).flatMap(any -> keys.map("capacity"));
         var capacity = byNode.isPresent()
-                ? byNode.get().read(OTHERS, HardwareKeys::capacity)
-                : keys.read("capacity", HardwareKeys::capacity);
-        byNode.ifPresent(map -> map.forEach((name, size) -> {
-            if (!name.equals(OTHERS)) {
-                var node = new Yaml.Scalar(map.placeOf(name), name, false, false, false);
-                symbols.checkLater(() -> symbols.node(node, "capacity"));
-                Keys.read(node, "capacity", NodeId::new, symbols.problems())
-                        .ifPresent(id ->
-                                map.read(name, HardwareKeys::capacity).ifPresent(bytes -> capacities.put(id, bytes)));
-            }
-        }));
+                ? byNode.get().read(OTHERS, HardwareKeys::parseCapacity)
+                : keys.read("capacity", HardwareKeys::parseCapacity);
+        byNode.ifPresent(map -> capacities.putAll(readNodeCapacities(map, symbols)));
         return Optional.of(new Disk(base.read(), base.write(), capacity.orElse(base.capacity()), capacities));
+    }
+
+    private static Map<NodeId, Long> readNodeCapacities(Keys byNode, ScenarioSymbols symbols) {
+        var capacities = new TreeMap<NodeId, Long>();
+        byNode.forEach((name, size) -> {
+            if (name.equals(OTHERS)) {
+                return;
+            }
+            var nameValue = new Yaml.Scalar(byNode.placeOf(name), name, false, false, false);
+            symbols.checkLater(() -> symbols.node(nameValue, "capacity"));
+            var node = Keys.read(nameValue, "capacity", NodeId::new, symbols.problems());
+            if (node.isPresent()) {
+                byNode.read(name, HardwareKeys::parseCapacity).ifPresent(bytes -> capacities.put(node.get(), bytes));
+            }
+        });
+        return capacities;
     }
 
     /** Returns the model that was read from the keys, with an unknown capacity in place of the default one. */
@@ -157,7 +167,7 @@ final class HardwareKeys {
                 : model;
     }
 
-    private static long capacity(String text) {
+    private static long parseCapacity(String text) {
         return text.equals(UNKNOWN) ? Disk.UNKNOWN : Units.size(text);
     }
 

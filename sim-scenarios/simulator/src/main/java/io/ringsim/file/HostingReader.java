@@ -48,7 +48,7 @@ final class HostingReader {
                         .orElse(1),
                 ring.bool(FOUNDING).orElse(false),
                 ring.bool(CHANGING_ADDRESSES).orElse(false),
-                ring.read(CONFIG, HostingReader::config).orElse(""));
+                ring.read(CONFIG, HostingReader::validateConfig).orElse(""));
         for (var key : changedKeys(hosting).keySet()) {
             symbols.requireWholeHosts(ring, key, key + " needs whole hosts", "remove " + key);
         }
@@ -93,9 +93,9 @@ final class HostingReader {
     /** Reports a top-level {@code hosts:}, and translates its values into the keys of {@code ring:}. */
     static void rejectHostsSection(Keys root, Problems problems) {
         var section = root.peek("hosts").flatMap(value -> Keys.of(value, "hosts", new Problems()));
-        int hosts = number(section, "count", 3);
-        int seeds = Math.min(hosts, number(section, "seeds", 3));
-        int nodesPerHost = number(section, "nodes", 2);
+        int hosts = peekNumber(section, "count", 3);
+        int seeds = Math.min(hosts, peekNumber(section, "seeds", 3));
+        int nodesPerHost = peekNumber(section, "nodes", 2);
         var config = section.flatMap(keys -> keys.peekText("config")).orElse("");
         var racks =
                 IntStream.rangeClosed(1, hosts).mapToObj(host -> "host" + host).toList();
@@ -105,7 +105,7 @@ final class HostingReader {
         ring.put(
                 "datacenters",
                 "{ dc1: { nodes: " + seeds * nodesPerHost + ", racks: " + racks + ", num_tokens: "
-                        + number(section, "num_tokens", 16) + " } }");
+                        + peekNumber(section, "num_tokens", 16) + " } }");
         var remedy = "use membership: akka-cluster and ring: " + ring;
         if (root.peek("keyspaces").isEmpty()) {
             remedy += " and keyspaces: { shop: { replication: { class: NetworkTopologyStrategy, dc1: "
@@ -119,25 +119,25 @@ final class HostingReader {
         problems.error(root.placeOf("hosts"), "hosts: is now part of ring:", remedy);
     }
 
-    private static int number(Optional<Keys> section, String key, int fallback) {
+    private static int peekNumber(Optional<Keys> section, String key, int fallback) {
         return section.flatMap(keys -> keys.peekText(key))
                 .filter(text -> text.matches("[1-9]\\d{0,2}"))
                 .map(Integer::parseInt)
                 .orElse(fallback);
     }
 
-    private static String config(String hocon) {
+    private static String validateConfig(String hocon) {
         try {
             var config = HostConfigs.parse(hocon);
-            var decided = config.hasPath("ringsim.host")
+            var reservedKey = config.hasPath("ringsim.host")
                     ? config.getObject("ringsim.host").keySet().stream()
                             .filter(key -> !HOST_KEYS.contains(key))
                             .sorted()
                             .findFirst()
                     : Optional.<String>empty();
-            if (decided.isPresent()) {
+            if (reservedKey.isPresent()) {
                 throw new MalformedTextException(
-                        "host_config cannot set ringsim.host." + decided.get(),
+                        "host_config cannot set ringsim.host." + reservedKey.get(),
                         "use the settings of model: and ring:; host_config takes Akka's settings, "
                                 + String.join(", ", HOST_KEYS));
             }
@@ -149,12 +149,10 @@ final class HostingReader {
             var problem = rejected.problems().get(0);
             throw new MalformedTextException("invalid HOCON: " + problem.what(), problem.remedy(), rejected);
         } catch (ConfigException invalid) {
+            var firstLine =
+                    String.valueOf(invalid.getMessage()).lines().findFirst().orElse("");
             throw new MalformedTextException(
-                    "invalid HOCON: "
-                            + String.valueOf(invalid.getMessage())
-                                    .lines()
-                                    .findFirst()
-                                    .orElse(""),
+                    "invalid HOCON: " + firstLine,
                     "use HOCON, as in host_config: akka.cluster.failure-detector.threshold = 12",
                     invalid);
         }
@@ -172,10 +170,8 @@ final class HostingReader {
                                 .map(close -> "did you mean " + close + "?")
                                 .orElse("correct or remove it"));
             }
-            if (defaults.hasPath(key)
-                    && isQuantity(defaults, key)
-                    && !isQuantity(resolved, key)
-                    && !SWITCHES.contains(resolved.getValue(key).unwrapped().toString())) {
+            boolean needsQuantity = defaults.hasPath(key) && isQuantity(defaults, key);
+            if (needsQuantity && !isQuantity(resolved, key) && !isSwitch(resolved, key)) {
                 throw new MalformedTextException(
                         key + " has an invalid value", "use a value such as " + defaults.getString(key));
             }
@@ -184,6 +180,10 @@ final class HostingReader {
 
     private static List<String> keysOf(Config config) {
         return config.entrySet().stream().map(Map.Entry::getKey).sorted().toList();
+    }
+
+    private static boolean isSwitch(Config config, String key) {
+        return SWITCHES.contains(config.getValue(key).unwrapped().toString());
     }
 
     /** Returns whether a setting is a number, with or without a unit. */

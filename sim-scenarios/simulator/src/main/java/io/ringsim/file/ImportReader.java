@@ -2,6 +2,7 @@ package io.ringsim.file;
 
 import io.ringsim.host.setting.Profile;
 import io.ringsim.input.BadInputException;
+import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.nodetool.ClusterFiles;
 import io.ringsim.nodetool.ImportedCluster;
@@ -43,50 +44,52 @@ public final class ImportReader {
     static Optional<ImportedRing> read(Keys keys, Path folder, ScenarioSymbols symbols, Profile profile) {
         Optional<Partitioner> partitioner = keys.read("partitioner", Partitioner::named);
         Optional<String> ring = keys.text("nodetool_ring");
-        Optional<String> described = keys.text("describering");
+        Optional<String> describering = keys.text("describering");
         Optional<String> status = keys.text("nodetool_status");
         keys.has("datacenters"); // RingReader adds them to the imported ring
         keys.finish();
-        Optional<String> withTokens = ring.or(() -> described);
-        if ((ring.isPresent() && described.isPresent())
-                || withTokens.or(() -> status).isEmpty()) {
-            symbols.problems()
-                    .error(
-                            keys.place(),
-                            ring.isPresent()
-                                    ? "nodetool_ring and describering cannot be used together"
-                                    : "no ring file is specified",
-                            "use nodetool_ring: ring.txt");
+
+        var problems = symbols.problems();
+        Optional<String> tokenFile = ring.or(() -> describering);
+        Optional<String> mainFile = tokenFile.or(() -> status);
+        boolean hasConflict = ring.isPresent() && describering.isPresent();
+        if (hasConflict || mainFile.isEmpty()) {
+            problems.error(
+                    keys.place(),
+                    hasConflict
+                            ? "nodetool_ring and describering cannot be used together"
+                            : "no ring file is specified",
+                    "use nodetool_ring: ring.txt");
             return Optional.empty();
         }
+
         try {
-            Source source =
-                    Source.read(folder.resolve(withTokens.or(() -> status).orElseThrow()));
-            ImportedRing imported = RingFiles.read(
-                    source,
-                    withTokens.flatMap(any -> status).map(file -> Source.read(folder.resolve(file))),
-                    partitioner);
-            imported.warnings().forEach(symbols.problems()::add);
-            if (imported.hasTokens()) {
-                return Optional.of(imported);
-            }
-            var cluster = new ImportedCluster(
-                    source.name(),
-                    imported,
-                    ClusterFiles.read(List.of(), imported, List.of(), Collections.emptyMap()),
-                    new ImportedCluster.Choices(
-                            List.of(), List.of(), profile.tokenAllocator().isPresent(), Scenario.DEFAULT_SEED));
-            symbols.problems()
-                    .warning(
-                            source,
-                            "lists no tokens, so the ring has "
-                                    + cluster.tokenOrigin().orElseThrow(),
-                            "add nodetool_ring for the real tokens");
-            return Optional.of(cluster.ring());
-        } catch (BadInputException bad) {
-            bad.problems().forEach(symbols.problems()::add);
+            Source source = Source.read(folder.resolve(mainFile.get()));
+            Optional<Source> statusSource =
+                    tokenFile.isPresent() ? status.map(file -> Source.read(folder.resolve(file))) : Optional.empty();
+            ImportedRing imported = RingFiles.read(source, statusSource, partitioner);
+            imported.warnings().forEach(problems::add);
+            return Optional.of(
+                    imported.hasTokens() ? imported : withGeneratedTokens(imported, source, profile, problems));
+        } catch (BadInputException invalid) {
+            invalid.problems().forEach(problems::add);
             return Optional.empty();
         }
+    }
+
+    private static ImportedRing withGeneratedTokens(
+            ImportedRing imported, Source source, Profile profile, Problems problems) {
+        var cluster = new ImportedCluster(
+                source.name(),
+                imported,
+                ClusterFiles.read(List.of(), imported, List.of(), Collections.emptyMap()),
+                new ImportedCluster.Choices(
+                        List.of(), List.of(), profile.tokenAllocator().isPresent(), Scenario.DEFAULT_SEED));
+        problems.warning(
+                source,
+                "lists no tokens, so the ring has " + cluster.tokenOrigin().orElseThrow(),
+                "add nodetool_ring for the real tokens");
+        return cluster.ring();
     }
 
     /** Returns the members of an imported ring. */

@@ -34,7 +34,7 @@ final class KeyspaceReader {
 
     private final ScenarioSymbols symbols;
     private final Map<NodeId, Long> loads;
-    private boolean loadsUsed;
+    private boolean hasAssignedLoads;
 
     /**
      * Creates a reader for the keyspaces of a ring that has already been read.
@@ -50,73 +50,80 @@ final class KeyspaceReader {
         var keyspaces = new ArrayList<KeyspaceSpec>();
         keys.forEach((name, value) -> Keys.of(value, "keyspaces." + name, symbols.problems())
                 .filter(any -> Names.KEYSPACE.check(name, keys.placeOf(name), symbols.problems()))
-                .flatMap(spec -> keyspace(name, spec))
+                .flatMap(spec -> readKeyspace(name, spec))
                 .ifPresent(keyspaces::add));
         return keyspaces;
     }
 
-    private Optional<KeyspaceSpec> keyspace(String name, Keys keys) {
-        Optional<KeyspaceSpec.Replication> replication = replication(keys);
+    private Optional<KeyspaceSpec> readKeyspace(String name, Keys keys) {
+        Optional<KeyspaceSpec.Replication> replication = readReplication(keys);
         var tables = new ArrayList<KeyspaceSpec.Table>();
         var rowTables = new ArrayList<KeyspaceSpec.RowTable>();
         keys.map("tables")
-                .ifPresent(map ->
-                        map.forEach((table, value) -> Keys.of(value, map.path() + "." + table, symbols.problems())
-                                .filter(any -> Names.TABLE.check(table, map.placeOf(table), symbols.problems()))
-                                .ifPresent(spec -> {
-                                    if (hasRows(spec)) {
-                                        rows(table, spec).ifPresent(rowTables::add);
-                                    } else {
-                                        table(table, spec, replication).ifPresent(tables::add);
-                                    }
-                                })));
+                .ifPresent(map -> map.forEach((tableName, value) -> {
+                    var tableKeys = Keys.of(value, map.path() + "." + tableName, symbols.problems());
+                    if (tableKeys.isEmpty()
+                            || !Names.TABLE.check(tableName, map.placeOf(tableName), symbols.problems())) {
+                        return;
+                    }
+                    if (hasRows(tableKeys.get())) {
+                        rejectSizeOnlyKeys(tableKeys.get());
+                        readRowTable(tableName, tableKeys.get()).ifPresent(rowTables::add);
+                    } else {
+                        readSizedTable(tableName, tableKeys.get(), replication).ifPresent(tables::add);
+                    }
+                }));
         keys.finish();
         return replication.map(checked -> new KeyspaceSpec(name, checked, tables, rowTables));
     }
 
-    private Optional<KeyspaceSpec.Replication> replication(Keys keys) {
+    private Optional<KeyspaceSpec.Replication> readReplication(Keys keys) {
         if (symbols.isDrawn(ConfigurationGenerator.REPLICATION)) {
             return Optional.of(Replications.parse("SimpleStrategy:1", symbols.datacenters()));
         }
         keys.require("replication", "use replication: { class: SimpleStrategy, replication_factor: 3 }");
-        Optional<Keys> map = keys.map("replication");
-        if (map.isEmpty() || !map.get().require("class", "use class: SimpleStrategy or NetworkTopologyStrategy")) {
+        Keys map = keys.map("replication").orElse(null);
+        if (map == null || !map.require("class", "use class: SimpleStrategy or NetworkTopologyStrategy")) {
             return Optional.empty();
         }
-        Optional<String> className = map.get()
-                .text("class")
+        Optional<String> className = map.text("class")
                 .map(text -> Suggestion.sameWord(text, USUAL_STRATEGIES).orElse(text));
-        map.get().present(symbols.datacenters());
-        map.get().has(Replications.FACTOR);
-        var misspelled = map.get().misspelled(List.of(Replications.FACTOR));
-        if (misspelled.isPresent()
+
+        // Asking for a key marks it as known, so that it is not taken for a misspelling.
+        map.present(symbols.datacenters());
+        map.has(Replications.FACTOR);
+        var misspelledKey = map.misspelled(List.of(Replications.FACTOR));
+        if (misspelledKey.isPresent()
                 && className.filter(USUAL_STRATEGIES::contains).isPresent()) {
-            map.get().reportUnknown(misspelled.get(), List.of(Replications.FACTOR));
+            map.reportUnknown(misspelledKey.get(), List.of(Replications.FACTOR));
             return Optional.empty();
         }
+
         var options = new TreeMap<String, String>();
-        map.get().forEach((option, value) -> {
+        map.forEach((option, value) -> {
             if (!option.equals("class")) {
                 Keys.text(value, option, symbols.problems()).ifPresent(text -> options.put(option, text));
             }
         });
-        if (className.isEmpty()) {
-            return Optional.empty();
-        }
+        return className.flatMap(name -> validateReplication(keys, map, name, options));
+    }
+
+    private Optional<KeyspaceSpec.Replication> validateReplication(
+            Keys keyspaceKeys, Keys replicationKeys, String className, SortedMap<String, String> options) {
         // As in Cassandra, replication_factor does not apply to a datacenter that has no nodes yet.
         var datacenters = symbols.ring().datacenters().stream()
                 .filter(dc -> !dc.nodes().isEmpty() || options.containsKey(dc.name()))
                 .map(RingSpec.Datacenter::name)
                 .toList();
         try {
-            KeyspaceSpec.Replication checked = Replications.checked(className.get(), options, datacenters);
-            checkFactors(map.get(), Replications.strategy(checked), checked.options());
-            return Optional.of(checked);
+            KeyspaceSpec.Replication replication = Replications.checked(className, options, datacenters);
+            checkFactors(replicationKeys, Replications.strategy(replication), replication.options());
+            return Optional.of(replication);
         } catch (InvalidPluginOptionsException invalid) {
-            PluginSyntax.report(invalid, map.get());
+            PluginSyntax.report(invalid, replicationKeys);
             return Optional.empty();
         } catch (IllegalArgumentException invalid) {
-            keys.error("replication", String.valueOf(invalid.getMessage()), "");
+            keyspaceKeys.error("replication", String.valueOf(invalid.getMessage()), "");
             return Optional.empty();
         }
     }
@@ -129,7 +136,7 @@ final class KeyspaceReader {
         if (!Replications.isPerDatacenter(strategy)) {
             int nodes = symbols.ring().nodes().size();
             if (strategy.replicationFactor() > nodes && options.containsKey(Replications.FACTOR)) {
-                tooMany(keys, Replications.FACTOR, strategy.replicationFactor(), "the ring", nodes);
+                reportTooManyReplicas(keys, Replications.FACTOR, strategy.replicationFactor(), "the ring", nodes);
             }
             return;
         }
@@ -138,12 +145,13 @@ final class KeyspaceReader {
                     options.getOrDefault(datacenter.name(), "0").strip());
             if (factor > datacenter.nodes().size()) {
                 String key = keys.has(datacenter.name()) ? datacenter.name() : Replications.FACTOR;
-                tooMany(keys, key, factor, datacenter.name(), datacenter.nodes().size());
+                reportTooManyReplicas(
+                        keys, key, factor, datacenter.name(), datacenter.nodes().size());
             }
         }
     }
 
-    private static void tooMany(Keys keys, String key, int factor, String where, int nodes) {
+    private static void reportTooManyReplicas(Keys keys, String key, int factor, String where, int nodes) {
         keys.error(
                 key,
                 factor + " replicas, but " + where + " has " + nodes + " node" + (nodes == 1 ? "" : "s"),
@@ -152,24 +160,28 @@ final class KeyspaceReader {
                         : "lower the replication factor or add nodes");
     }
 
-    /** Returns whether a table has rows rather than only a size. Reports the keys that do not fit a table with rows. */
+    /** Returns whether a table has rows rather than only a size. */
     private static boolean hasRows(Keys keys) {
-        if (!keys.has("rows") && (keys.has("data_per_node") || keys.has("data") || !keys.has("row"))) {
-            return false;
+        if (keys.has("rows")) {
+            return true;
         }
-        var ofSizes =
-                new ArrayList<>(List.of("data_per_node", "data", "needs_cleanup", "reads", "writes", "consistency"));
-        ofSizes.addAll(TableFileKeys.names());
-        for (var size : keys.present(ofSizes)) {
-            keys.error(
-                    size,
-                    size + " applies only to size-only tables, but this table has rows",
-                    "move it to a second table that has data_per_node, or remove it");
-        }
-        return true;
+        boolean hasSize = keys.has("data_per_node") || keys.has("data");
+        return !hasSize && keys.has("row");
     }
 
-    private static TableTraffic traffic(Keys keys) {
+    private static void rejectSizeOnlyKeys(Keys keys) {
+        var sizeOnlyKeys =
+                new ArrayList<>(List.of("data_per_node", "data", "needs_cleanup", "reads", "writes", "consistency"));
+        sizeOnlyKeys.addAll(TableFileKeys.names());
+        for (var key : keys.present(sizeOnlyKeys)) {
+            keys.error(
+                    key,
+                    key + " applies only to size-only tables, but this table has rows",
+                    "move it to a second table that has data_per_node, or remove it");
+        }
+    }
+
+    private static TableTraffic readTraffic(Keys keys) {
         var none = TableTraffic.NONE;
         if (!keys.has("reads") && !keys.has("writes")) {
             for (var key : keys.present(List.of("row", "consistency"))) {
@@ -183,10 +195,10 @@ final class KeyspaceReader {
                 RequestRates.read(keys, "reads").orElse(none.reads()),
                 RequestRates.read(keys, "writes").orElse(none.writes()),
                 keys.read("row", RequestRates::rowBytes).orElse(none.rowBytes()),
-                keys.read("consistency", KeyspaceReader::level).orElse(none.level()));
+                keys.read("consistency", KeyspaceReader::parseLevel).orElse(none.level()));
     }
 
-    private static ConsistencyLevel level(String text) {
+    private static ConsistencyLevel parseLevel(String text) {
         var names = Stream.of(ConsistencyLevel.values())
                 .filter(level -> !level.isSerial() && level != ConsistencyLevel.ANY)
                 .map(Enum::name)
@@ -198,7 +210,7 @@ final class KeyspaceReader {
                         Suggestion.remedy(text, names)));
     }
 
-    private Optional<KeyspaceSpec.RowTable> rows(String name, Keys keys) {
+    private Optional<KeyspaceSpec.RowTable> readRowTable(String name, Keys keys) {
         Optional<Integer> rows = keys.require("rows", "use rows: 20k, the number of rows in the table")
                 ? keys.read("rows", text -> Units.count(text, 1, MAX_ROWS))
                 : Optional.empty();
@@ -221,7 +233,8 @@ final class KeyspaceReader {
         return Optional.of(new KeyspaceSpec.RowTable(name, rows.get(), bytes.get()));
     }
 
-    private Optional<KeyspaceSpec.Table> table(String name, Keys keys, Optional<KeyspaceSpec.Replication> replication) {
+    private Optional<KeyspaceSpec.Table> readSizedTable(
+            String name, Keys keys, Optional<KeyspaceSpec.Replication> replication) {
         Optional<Yaml> data = keys.value("data_per_node");
         Optional<Long> total = keys.read("data", Units::size);
         if (data.isPresent() && keys.has("data")) {
@@ -232,18 +245,19 @@ final class KeyspaceReader {
         } else if (!keys.has("data") && keys.misspelled(List.of("data")).isEmpty()) {
             keys.require("data_per_node", "use data_per_node: 420GiB, data: 1TiB in total, or rows: 20k and row: 1KiB");
         }
-        var traffic = traffic(keys);
+
+        var traffic = readTraffic(keys);
         boolean needsCleanup = keys.read("needs_cleanup", Units::flag).orElse(false);
-        var sized = data.flatMap(value -> sized(name, value))
-                .or(() -> total.flatMap(bytes -> replication.map(copies -> divided(name, bytes, copies))));
-        var table =
-                new TableFileKeys(keys, symbols).read(sized.orElse(new KeyspaceSpec.Table(name, 0, new TreeMap<>())));
+        var sizedTable = data.flatMap(value -> readDataPerNode(name, value))
+                .or(() -> total.flatMap(bytes -> replication.map(copies -> tableOfTotalSize(name, bytes, copies))));
+        var table = new TableFileKeys(keys, symbols)
+                .read(sizedTable.orElse(new KeyspaceSpec.Table(name, 0, new TreeMap<>())));
         keys.finish();
-        return sized.map(any -> table.withTraffic(traffic).withNeedsCleanup(needsCleanup));
+        return sizedTable.map(any -> table.withTraffic(traffic).withNeedsCleanup(needsCleanup));
     }
 
     /** Returns a table with the mean load of the initial members that replicate it. */
-    private KeyspaceSpec.Table divided(String name, long bytes, KeyspaceSpec.Replication replication) {
+    private KeyspaceSpec.Table tableOfTotalSize(String name, long bytes, KeyspaceSpec.Replication replication) {
         var strategy = Replications.strategy(replication);
         long replicas = symbols.ring().nodes().stream()
                 .filter(node -> !Replications.isPerDatacenter(strategy)
@@ -253,41 +267,43 @@ final class KeyspaceReader {
         return new KeyspaceSpec.Table(name, Math.round(bytes * share), new TreeMap<>());
     }
 
-    private Optional<KeyspaceSpec.Table> sized(String name, Yaml value) {
+    private Optional<KeyspaceSpec.Table> readDataPerNode(String name, Yaml value) {
         if (value instanceof Yaml.Scalar scalar && scalar.text().equals(IMPORTED)) {
-            return imported(name, value);
+            return readImportedLoads(name, value);
         }
         if (value instanceof Yaml.Scalar) {
             return Keys.read(value, "data_per_node", Units::size, symbols.problems())
                     .map(bytes -> new KeyspaceSpec.Table(name, bytes, new TreeMap<>()));
         }
-        return Keys.of(value, "data_per_node", symbols.problems()).map(keys -> {
-            long others = keys.read(OTHERS, Units::size).orElse(0L);
-            var exceptions = new TreeMap<NodeId, Long>();
-            keys.forEach((node, size) -> {
-                if (!node.equals(OTHERS)) {
-                    var text = new Yaml.Scalar(size.place(), node, false, false, false);
-                    Optional<NodeId> id = symbols.node(text, "node");
-                    Optional<Long> bytes = Keys.read(size, node, Units::size, symbols.problems());
-                    if (id.isPresent() && bytes.isPresent()) {
-                        exceptions.put(id.get(), bytes.get());
-                    }
-                }
-            });
-            return new KeyspaceSpec.Table(name, others, exceptions);
-        });
+        return Keys.of(value, "data_per_node", symbols.problems()).map(keys -> readSizesByNode(name, keys));
     }
 
-    private Optional<KeyspaceSpec.Table> imported(String name, Yaml value) {
-        if (loads.isEmpty() || loadsUsed) {
+    private KeyspaceSpec.Table readSizesByNode(String name, Keys keys) {
+        long defaultBytes = keys.read(OTHERS, Units::size).orElse(0L);
+        var exceptions = new TreeMap<NodeId, Long>();
+        keys.forEach((node, size) -> {
+            if (node.equals(OTHERS)) {
+                return;
+            }
+            Optional<NodeId> id = symbols.node(new Yaml.Scalar(size.place(), node, false, false, false), "node");
+            Optional<Long> bytes = Keys.read(size, node, Units::size, symbols.problems());
+            if (id.isPresent() && bytes.isPresent()) {
+                exceptions.put(id.get(), bytes.get());
+            }
+        });
+        return new KeyspaceSpec.Table(name, defaultBytes, exceptions);
+    }
+
+    private Optional<KeyspaceSpec.Table> readImportedLoads(String name, Yaml value) {
+        if (loads.isEmpty() || hasAssignedLoads) {
             symbols.problems()
                     .error(
                             value.place(),
-                            loadsUsed ? "another table already uses the imported load" : "no load was imported",
-                            loadsUsed ? "give this table a size" : "import nodetool_status, or give a size");
+                            hasAssignedLoads ? "another table already uses the imported load" : "no load was imported",
+                            hasAssignedLoads ? "give this table a size" : "import nodetool_status, or give a size");
             return Optional.empty();
         }
-        loadsUsed = true;
+        hasAssignedLoads = true;
         return Optional.of(new KeyspaceSpec.Table(name, 0, new TreeMap<>(loads)));
     }
 }

@@ -19,14 +19,14 @@ final class Latencies {
     private static final Pattern CALL =
             Pattern.compile("(\\w+)\\s*\\(\\s*(\\w+)\\s*=\\s*([^,\\s]+)\\s*,\\s*(\\w+)\\s*=\\s*([^)\\s]+)\\s*\\)");
     private static final Pattern EXPONENTIAL = Pattern.compile("exponential\\s*\\(\\s*mean\\s*=\\s*([^)\\s]+)\\s*\\)");
-    private static final String LATENCIES =
+    private static final String REMEDY =
             "use 300us, lognormal(p50=300us, p99=4ms), uniform(min=1ms, max=2ms) or exponential(mean=1ms)";
 
     private Latencies() {}
 
     private static Optional<Latency> read(Keys keys, String key, ScenarioSymbols symbols) {
         if (keys.value(key).orElse(null) instanceof Yaml.Mapping) {
-            keys.error(key, key + " must be a single value", LATENCIES);
+            keys.error(key, key + " must be a single value", REMEDY);
             return Optional.empty();
         }
         return keys.read(key, Latencies::parse);
@@ -52,7 +52,7 @@ final class Latencies {
                 return uniform(first, second);
             }
         }
-        throw new MalformedTextException("'" + text + "' is not a valid latency", LATENCIES);
+        throw new MalformedTextException("'" + text + "' is not a valid latency", REMEDY);
     }
 
     private static Latency logNormal(Duration p50, Duration p99) {

@@ -93,47 +93,55 @@ final class ModelReader {
 
     /** Reads the settings, and rejects those that would have no effect with this profile and membership. */
     Model read(Keys keys, Profile profile, MembershipKind membership, List<KeyspaceSpec> keyspaces) {
-        var model = Model.defaults(profile);
-        var tuning = tuning(keys, SETTINGS, model.tuning(), profile);
-        var hardware = HardwareKeys.read(keys, model, symbols);
+        var defaults = Model.defaults(profile);
+        var tuning = readTuning(keys, SETTINGS, defaults.tuning(), profile);
+        var hardware = HardwareKeys.read(keys, defaults, symbols);
         Optional<Keys> storage = keys.map("storage");
-        var read = new Model(
-                storage.map(map -> tuning(map, STORAGE_SETTINGS, tuning, profile))
+        var model = new Model(
+                storage.map(map -> readTuning(map, STORAGE_SETTINGS, tuning, profile))
                         .orElse(tuning),
-                keys.read("gossip_interval", ModelReader::interval).orElse(model.gossipInterval()),
-                keys.read("phi_convict_threshold", NodeConfig::phi).orElse(model.phiConvictThreshold()),
+                keys.read("gossip_interval", ModelReader::parseInterval).orElse(defaults.gossipInterval()),
+                keys.read("phi_convict_threshold", NodeConfig::phi).orElse(defaults.phiConvictThreshold()),
                 hardware.network(),
                 hardware.disk(),
                 hardware.costs(),
-                storage.flatMap(map -> map.read("gc_grace", Units::time)).orElse(model.gcGrace()),
-                plugins(keys, keyspaces),
-                new OverrideReader(symbols).read(keys, model),
-                keys.read("scheduling", ModelReader::scheduling).orElse(model.scheduling()),
-                keys.map("shortcuts").map(ModelReader::shortcuts).orElse(model.shortcuts()));
-        symbols.setDisks(HardwareKeys.withoutDefaultCapacity(keys, read));
+                storage.flatMap(map -> map.read("gc_grace", Units::time)).orElse(defaults.gcGrace()),
+                readPlugins(keys, keyspaces),
+                new OverrideReader(symbols).read(keys, defaults),
+                keys.read("scheduling", ModelReader::parseScheduling).orElse(defaults.scheduling()),
+                keys.map("shortcuts").map(ModelReader::readShortcuts).orElse(defaults.shortcuts()));
+
+        symbols.setDisks(HardwareKeys.withoutDefaultCapacity(keys, model));
         storage.ifPresent(Keys::finish);
         keys.finish();
-        var detector = read.plugins().failureDetector();
-        if (detector.isPresent() && read.phiConvictThreshold() != model.phiConvictThreshold()) {
-            reject(keys, "phi_convict_threshold", detector.get().toString(), "use failure_detector: phi-accrual");
-        }
-        if (membership.usesAkkaDetector()) {
-            var cause = "membership akka-cluster, which runs with the configuration of a host";
-            var remedy = "use membership: cluster or gossip";
-            if (detector.isPresent()) {
-                reject(keys, "failure_detector", cause, remedy);
-            }
-            if (!read.gossipInterval().equals(model.gossipInterval())) {
-                reject(keys, "gossip_interval", cause, remedy);
-            }
-            if (read.phiConvictThreshold() != model.phiConvictThreshold()) {
-                reject(keys, "phi_convict_threshold", cause, remedy);
-            }
-        }
-        return read;
+        rejectIdleDetectorKeys(keys, model, defaults, membership);
+        return model;
     }
 
-    private ModelPlugins plugins(Keys keys, List<KeyspaceSpec> keyspaces) {
+    private static void rejectIdleDetectorKeys(Keys keys, Model model, Model defaults, MembershipKind membership) {
+        var detector = model.plugins().failureDetector();
+        boolean hasCustomThreshold = model.phiConvictThreshold() != defaults.phiConvictThreshold();
+        if (detector.isPresent() && hasCustomThreshold) {
+            reject(keys, "phi_convict_threshold", detector.get().toString(), "use failure_detector: phi-accrual");
+        }
+        if (!membership.usesAkkaDetector()) {
+            return;
+        }
+
+        var cause = "membership akka-cluster, which runs with the configuration of a host";
+        var remedy = "use membership: cluster or gossip";
+        if (detector.isPresent()) {
+            reject(keys, "failure_detector", cause, remedy);
+        }
+        if (!model.gossipInterval().equals(defaults.gossipInterval())) {
+            reject(keys, "gossip_interval", cause, remedy);
+        }
+        if (hasCustomThreshold) {
+            reject(keys, "phi_convict_threshold", cause, remedy);
+        }
+    }
+
+    private ModelPlugins readPlugins(Keys keys, List<KeyspaceSpec> keyspaces) {
         var detector = PluginSyntax.read(ModelPlugins.DETECTORS, keys, "failure_detector", problems);
         var allocator = PluginSyntax.read(TokenAllocation.KIND, keys, "token_allocator", problems);
         var replicas = keys.read(FOR_REPLICAS, text -> Units.count(text, 1, REPLICAS_MAX));
@@ -156,9 +164,9 @@ final class ModelReader {
 
     /** Rejects an explicit request for Cassandra's allocator if the partitioner's ranges have no size. */
     static void checkAllocator(Keys keys, Model model, Partitioner partitioner) {
-        if (partitioner.preservesOrder()
-                && (model.plugins().allocateForReplicas().isPresent()
-                        || model.plugins().allocateForKeyspace().isPresent())) {
+        boolean requestsAllocator = model.plugins().allocateForReplicas().isPresent()
+                || model.plugins().allocateForKeyspace().isPresent();
+        if (requestsAllocator && partitioner.preservesOrder()) {
             keys.present(List.of("token_allocator", FOR_REPLICAS, FOR_KEYSPACE))
                     .forEach(key -> reject(
                             keys, key, partitioner.name() + ", whose tokens are random", "use Murmur3Partitioner"));
@@ -187,16 +195,16 @@ final class ModelReader {
         keys.error(key, key + " has no effect with " + cause, remedy + ", or remove the key");
     }
 
-    private static Tuning tuning(Keys keys, Map<String, Setting<?>> settings, Tuning defaults, Profile profile) {
+    private static Tuning readTuning(Keys keys, Map<String, Setting<?>> settings, Tuning defaults, Profile profile) {
         var tuning = defaults;
         for (var entry : settings.entrySet()) {
             var key = entry.getKey();
-            var before = tuning;
+            var previousTuning = tuning;
             try {
-                tuning = keys.read(key, text -> entry.getValue().read(text, before, profile))
-                        .orElse(before);
-            } catch (Setting.NoEffect unused) {
-                keys.error(key, unused.description(key), unused.remedy());
+                tuning = keys.read(key, text -> entry.getValue().read(text, previousTuning, profile))
+                        .orElse(previousTuning);
+            } catch (Setting.NoEffect noEffect) {
+                keys.error(key, noEffect.description(key), noEffect.remedy());
             }
         }
         return tuning;
@@ -210,14 +218,14 @@ final class ModelReader {
         return shape;
     }
 
-    private static Set<Shortcut> shortcuts(Keys keys) {
+    private static Set<Shortcut> readShortcuts(Keys keys) {
         var allowed = EnumSet.allOf(Shortcut.class);
         allowed.removeIf(shortcut -> !keys.read(shortcut.key(), Units::flag).orElse(true));
         keys.finish();
         return allowed;
     }
 
-    private static SchedulingPolicy scheduling(String text) {
+    private static SchedulingPolicy parseScheduling(String text) {
         return switch (text) {
             case "seeded" -> SchedulingPolicy.SEEDED;
             case "priorities" -> SchedulingPolicy.PRIORITIES;
@@ -226,7 +234,7 @@ final class ModelReader {
         };
     }
 
-    private static Duration interval(String text) {
+    private static Duration parseInterval(String text) {
         Duration interval = Units.time(text);
         if (interval.toMillis() == 0) {
             throw new MalformedTextException("the interval must be at least 1ms", "use 1s");

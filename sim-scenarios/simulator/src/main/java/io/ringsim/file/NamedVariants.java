@@ -16,7 +16,7 @@ final class NamedVariants {
     static final String KEY = "variants";
 
     /** The keys that are the same for all variants of a file. */
-    private static final List<String> SHARED =
+    private static final List<String> SHARED_KEYS =
             List.of("ringsim", "name", "tags", BaseFiles.KEY, "seed", "seeds", "vary", KEY, Variant.KEY);
 
     private NamedVariants() {}
@@ -59,11 +59,15 @@ final class NamedVariants {
                     "use for example { timeline: [...] }, or {} to change nothing");
             return document;
         }
+        return applyOverlay(document, overlay, problems);
+    }
+
+    private static Yaml applyOverlay(Yaml document, Yaml.Mapping overlay, Problems problems) {
         Yaml changed = document;
         for (var override : overlay.entries().entrySet()) {
             String path = override.getKey();
             var change = override.getValue();
-            if (SHARED.contains(path.split("\\.", -1)[0])) {
+            if (SHARED_KEYS.contains(path.split("\\.", -1)[0])) {
                 problems.error(change.key(), "a variant cannot set " + path, "move it to the top level of the file");
             } else if (path.contains(".")) {
                 changed = Overrides.set(changed, path, change.value(), change.key(), problems);

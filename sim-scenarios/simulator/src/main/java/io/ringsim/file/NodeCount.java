@@ -15,7 +15,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -61,26 +60,39 @@ final class NodeCount {
                     "a bootstrap with count names its nodes itself",
                     "remove node; use dc and rack to place them");
         }
-        var locations = symbols.locations();
-        var prefix = locations.entrySet().stream()
-                .filter(node -> step.peekText("dc")
-                        .map(node.getValue().datacenter()::equals)
-                        .orElse(true))
-                .map(node -> NUMBERED.matcher(node.getKey().value()))
-                .filter(Matcher::matches)
-                .map(name -> name.group(1))
-                .reduce("n", (earlier, later) -> later);
-        var last = symbols.declarations().keySet().stream()
+
+        var prefix = namePrefix(step.peekText("dc"), symbols);
+        var lastNumber = highestNumber(prefix, symbols);
+        var numberFormat = "%0" + lastNumber.length() + "d";
+        return IntStream.rangeClosed(1, read(step).orElse(1))
+                .mapToObj(offset ->
+                        prefix + String.format(Locale.ROOT, numberFormat, Integer.parseInt(lastNumber) + offset))
+                .map(name -> step.with("node", name))
+                .toList();
+    }
+
+    /** Returns the text before the number of the last numbered node, in the datacenter if one is given. */
+    private static String namePrefix(Optional<String> datacenter, ScenarioSymbols symbols) {
+        var prefix = "n";
+        for (var entry : symbols.locations().entrySet()) {
+            var name = NUMBERED.matcher(entry.getKey().value());
+            boolean isInDatacenter =
+                    datacenter.map(entry.getValue().datacenter()::equals).orElse(true);
+            if (isInDatacenter && name.matches()) {
+                prefix = name.group(1);
+            }
+        }
+        return prefix;
+    }
+
+    /** Returns the highest number that follows the prefix in a node's name, with its leading zeros. */
+    private static String highestNumber(String prefix, ScenarioSymbols symbols) {
+        return symbols.declarations().keySet().stream()
                 .map(node -> NUMBERED.matcher(node.value()))
                 .filter(name -> name.matches() && name.group(1).equals(prefix))
                 .map(name -> name.group(2))
                 .max(Comparator.comparingInt(Integer::parseInt))
                 .orElse("0");
-        var digits = "%0" + last.length() + "d";
-        return IntStream.rangeClosed(1, read(step).orElse(1))
-                .mapToObj(number ->
-                        step.with("node", prefix + String.format(Locale.ROOT, digits, Integer.parseInt(last) + number)))
-                .toList();
     }
 
     /** Returns whether a step takes some nodes from a group. For a plug-in, {@code count} is an option like any other. */
@@ -97,45 +109,47 @@ final class NodeCount {
     /**
      * Takes nodes from a group, each time the last node of the largest rack. Returns no nodes after an error.
      *
-     * @param earlier the steps above this one, which determine the nodes that are in the ring
+     * @param earlierSteps the steps above this one, which determine the nodes that are in the ring
      */
-    static List<NodeId> take(Keys step, List<NodeId> group, List<Step> earlier, ScenarioSymbols symbols) {
-        var left = new ArrayList<>(group);
-        left.removeIf(node -> !isInRing(node, earlier, symbols));
+    static List<NodeId> take(Keys step, List<NodeId> group, List<Step> earlierSteps, ScenarioSymbols symbols) {
+        var candidates = new ArrayList<>(group);
+        candidates.removeIf(node -> !isInRing(node, earlierSteps, symbols));
         int count = read(step).orElse(0);
-        if (count > left.size()) {
+        if (count > candidates.size()) {
             step.error(
                     KEY,
-                    "count is " + count + ", but the steps above leave " + left.size() + " of these nodes in the ring",
+                    "count is " + count + ", but the steps above leave " + candidates.size()
+                            + " of these nodes in the ring",
                     "lower count");
             return List.of();
         }
+
         var locations = symbols.locations();
-        var taken = new ArrayList<NodeId>();
-        Collections.reverse(left); // of equal nodes, max returns the first
-        while (taken.size() < count) {
-            var racks = left.stream().collect(Collectors.groupingBy(locations::get));
+        var takenNodes = new ArrayList<NodeId>();
+        Collections.reverse(candidates); // of equal nodes, max returns the first
+        while (takenNodes.size() < count) {
+            var racks = candidates.stream().collect(Collectors.groupingBy(locations::get));
             var node = Collections.max(
-                    left,
+                    candidates,
                     Comparator.comparing(otherNode -> racks.getOrDefault(locations.get(otherNode), List.of())
                             .size()));
-            left.remove(node);
-            taken.add(node);
+            candidates.remove(node);
+            takenNodes.add(node);
         }
-        return taken;
+        return takenNodes;
     }
 
-    private static boolean isInRing(NodeId node, List<Step> earlier, ScenarioSymbols symbols) {
-        boolean isIn = symbols.isMember(node);
-        for (var step : earlier) {
+    private static boolean isInRing(NodeId node, List<Step> earlierSteps, ScenarioSymbols symbols) {
+        boolean isMember = symbols.isMember(node);
+        for (var step : earlierSteps) {
             if (step.action() instanceof OperatorAction.Replace replace
                     && replace.dead().equals(node)) {
-                isIn = replace.isSameNode();
+                isMember = replace.isSameNode();
             } else if (step.action() instanceof OperatorAction operation
                     && operation.node().equals(node)) {
-                isIn = (isIn || operation.leadsTo(NodeState.JOINING)) && !operation.leadsTo(NodeState.LEFT);
+                isMember = (isMember || operation.leadsTo(NodeState.JOINING)) && !operation.leadsTo(NodeState.LEFT);
             }
         }
-        return isIn;
+        return isMember;
     }
 }

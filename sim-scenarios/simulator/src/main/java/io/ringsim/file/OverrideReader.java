@@ -66,11 +66,11 @@ final class OverrideReader {
     List<ModelOverride> read(Keys model, Model defaults) {
         return model.list(KEY).stream()
                 .flatMap(item -> Keys.of(item, "model." + KEY, symbols.problems()).stream())
-                .flatMap(entry -> override(entry, defaults).stream())
+                .flatMap(entry -> readOverride(entry, defaults).stream())
                 .toList();
     }
 
-    private Optional<ModelOverride> override(Keys entry, Model defaults) {
+    private Optional<ModelOverride> readOverride(Keys entry, Model defaults) {
         int errors = symbols.problems().errors().size();
         var selectors = entry.present(List.of("node", "between"));
         HardwareKeys.read(entry, defaults, symbols);
@@ -78,6 +78,7 @@ final class OverrideReader {
         if (symbols.problems().errors().size() > errors) {
             return Optional.empty();
         }
+
         var sections = entry.present(SECTIONS);
         if (selectors.size() != 1 || sections.isEmpty()) {
             symbols.problems()
@@ -87,6 +88,7 @@ final class OverrideReader {
                             "use { node: n1, cpu: { cores: 16 } } or { between: [dc1, dc2], network: { latency: 80ms } }");
             return Optional.empty();
         }
+
         symbols.checkLater(() -> checkTargets(entry));
         var yaml = Yaml.Mapping.EMPTY;
         for (var key : sections) {
@@ -99,11 +101,11 @@ final class OverrideReader {
 
     /** Adds the other nodes of each initial host to the names, because the nodes of a host share its hardware. */
     private List<String> withWholeHosts(List<String> names) {
-        var named = symbols.locations().keySet().stream()
+        var namedNodes = symbols.locations().keySet().stream()
                 .filter(node -> names.contains(node.value()))
                 .toList();
         var nodeNames = new LinkedHashSet<>(names);
-        symbols.processes().sharedWith(named).forEach(node -> nodeNames.add(node.value()));
+        symbols.processes().sharedWith(namedNodes).forEach(node -> nodeNames.add(node.value()));
         return List.copyOf(nodeNames);
     }
 
@@ -137,10 +139,9 @@ final class OverrideReader {
     }
 
     private void checkLink(Keys entry) {
-        var ends = targets(entry, "between");
-        if (ends.size() != 2
-                || ends.get(0).equals(ends.get(1))
-                || !symbols.datacenters().containsAll(ends)) {
+        var linkEnds = targets(entry, "between");
+        boolean hasTwoEnds = linkEnds.size() == 2 && !linkEnds.get(0).equals(linkEnds.get(1));
+        if (!hasTwoEnds || !symbols.datacenters().containsAll(linkEnds)) {
             entry.error(
                     "between",
                     "between needs two different datacenters, and the ring has "
@@ -156,30 +157,38 @@ final class OverrideReader {
 
     /** Returns a section without the keys that have a value for each node, and reports how to write those. */
     static Optional<Keys> section(Keys parent, String name) {
-        return parent.map(name).map(keys -> {
-            var rejected = new ArrayList<String>();
-            for (var key : keys.unread()) {
-                if (keys.peek(key).orElseThrow() instanceof Yaml.Mapping byNode
-                        && !key.equals("capacity")
-                        && (!DISTRIBUTIONS.contains(key) || byNode.entries().containsKey("others"))) {
-                    var example = byNode.entries().entrySet().stream()
-                            .filter(entry -> !entry.getKey().equals("others"))
-                            .map(entry -> "{ node: %s, %s: { %s: %s } }"
-                                    .formatted(
-                                            entry.getKey(),
-                                            name,
-                                            key,
-                                            text(entry.getValue().value())))
-                            .collect(Collectors.joining(", ", "[", "]"));
-                    keys.error(
-                            key,
-                            key + " must be a single value",
-                            "give the value of most nodes, and use model.overrides: " + example);
-                    rejected.add(key);
-                }
+        return parent.map(name).map(keys -> rejectPerNodeValues(keys, name));
+    }
+
+    private static Keys rejectPerNodeValues(Keys keys, String section) {
+        var rejectedKeys = new ArrayList<String>();
+        for (var key : keys.unread()) {
+            if (keys.peek(key).orElseThrow() instanceof Yaml.Mapping byNode && needsOverrides(key, byNode)) {
+                keys.error(
+                        key,
+                        key + " must be a single value",
+                        "give the value of most nodes, and use model.overrides: " + asOverrides(section, key, byNode));
+                rejectedKeys.add(key);
             }
-            return keys.without(rejected);
-        });
+        }
+        return keys.without(rejectedKeys);
+    }
+
+    /** A capacity may be given per node. A mapping for a distribution has its own error, unless it has {@code others}. */
+    private static boolean needsOverrides(String key, Yaml.Mapping value) {
+        return DISTRIBUTIONS.contains(key) ? value.entries().containsKey("others") : !key.equals("capacity");
+    }
+
+    private static String asOverrides(String section, String key, Yaml.Mapping byNode) {
+        return byNode.entries().entrySet().stream()
+                .filter(entry -> !entry.getKey().equals("others"))
+                .map(entry -> "{ node: %s, %s: { %s: %s } }"
+                        .formatted(
+                                entry.getKey(),
+                                section,
+                                key,
+                                text(entry.getValue().value())))
+                .collect(Collectors.joining(", ", "[", "]"));
     }
 
     static void write(List<ModelOverride> overrides, BlockYaml yaml) {

@@ -77,9 +77,9 @@ public final class PluginChecks {
     public static List<Idle> idle(Scenario scenario) {
         var idle = new ArrayList<Idle>();
         var plugins = scenario.model().plugins();
-        if (plugins.tokenAllocator().isPresent()
-                && !plugins.hasRandomTokens(scenario.profile())
-                && !allocatesTokens(scenario)) {
+        boolean hasCustomAllocator =
+                plugins.tokenAllocator().isPresent() && !plugins.hasRandomTokens(scenario.profile());
+        if (hasCustomAllocator && !allocatesTokens(scenario)) {
             idle.add(new Idle(
                     "token_allocator",
                     plugins.tokenAllocator().get() + " has no effect, because all nodes have explicit tokens",
@@ -106,15 +106,15 @@ public final class PluginChecks {
     }
 
     private static boolean choosesSources(Scenario scenario) {
-        var choosing = new ArrayList<>(List.of(OperationKind.REBUILD));
+        var kindsWithChoice = new ArrayList<>(List.of(OperationKind.REBUILD));
         if (!scenario.profile().operations().quorumSources()) {
-            choosing.addAll(List.of(OperationKind.REPLACE, OperationKind.REMOVE));
+            kindsWithChoice.addAll(List.of(OperationKind.REPLACE, OperationKind.REMOVE));
         }
         if (!ScenarioRing.isStrict(scenario.profile(), scenario.model())) {
-            choosing.addAll(List.of(OperationKind.BOOTSTRAP, OperationKind.MOVE));
+            kindsWithChoice.addAll(List.of(OperationKind.BOOTSTRAP, OperationKind.MOVE));
         }
         return Stream.concat(OperatorAction.kindsOf(scenario.timeline()).stream(), randomOperations(scenario))
-                .anyMatch(choosing::contains);
+                .anyMatch(kindsWithChoice::contains);
     }
 
     private static Stream<OperationKind> randomOperations(Scenario scenario) {

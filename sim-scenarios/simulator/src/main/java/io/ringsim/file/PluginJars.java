@@ -39,8 +39,8 @@ public final class PluginJars extends URLClassLoader {
             return command.getAsInt();
         }
         var thread = Thread.currentThread();
-        var before = thread.getContextClassLoader();
-        try (var loader = new PluginJars(before)) {
+        var previousLoader = thread.getContextClassLoader();
+        try (var loader = new PluginJars(previousLoader)) {
             jars.forEach(loader::add);
             thread.setContextClassLoader(loader);
             checkInstalled(jars);
@@ -48,7 +48,7 @@ public final class PluginJars extends URLClassLoader {
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         } finally {
-            thread.setContextClassLoader(before);
+            thread.setContextClassLoader(previousLoader);
         }
     }
 

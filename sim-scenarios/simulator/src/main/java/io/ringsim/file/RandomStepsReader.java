@@ -31,10 +31,10 @@ import java.util.stream.Stream;
 final class RandomStepsReader {
     private static final String ALL = "all";
 
-    private static final List<String> ON_ROWS = List.of(StatementGenerator.KIND, OperationKind.SNAPSHOT.toString());
+    private static final List<String> ROW_KINDS = List.of(StatementGenerator.KIND, OperationKind.SNAPSHOT.toString());
 
     static final Form<RandomSteps> OPERATIONS =
-            form(OperationGenerator.KINDS.stream().map(OperationKind::toString).toList(), ON_ROWS, false);
+            form(OperationGenerator.KINDS.stream().map(OperationKind::toString).toList(), ROW_KINDS, false);
     static final Form<RandomSteps> FAULTS = form(Faults.randomKinds(), List.of(), true);
 
     private RandomStepsReader() {}
@@ -42,13 +42,14 @@ final class RandomStepsReader {
     /**
      * Returns the keys of a section.
      *
-     * @param extras the kinds that need nodes with rows
+     * @param rowKinds the kinds that need nodes with rows
      */
-    private static Form<RandomSteps> form(List<String> kinds, List<String> extras, boolean hasPace) {
-        var names = Stream.of(List.of(ALL), kinds, extras).flatMap(List::stream).toList();
+    private static Form<RandomSteps> form(List<String> kinds, List<String> rowKinds, boolean hasPace) {
+        var names =
+                Stream.of(List.of(ALL), kinds, rowKinds).flatMap(List::stream).toList();
         var type = new KeyType<List<String>>(
                 MappingSchema.oneOrMore(MappingSchema.enumOf(names)),
-                (keys, key, symbols) -> mix(keys, kinds, extras, symbols),
+                (keys, key, symbols) -> readMix(keys, kinds, rowKinds, symbols),
                 mix -> YamlText.list(1, mix));
         var form = new Form.Builder<RandomSteps>();
         var mix = form.add(FormKey.required("mix", type, "use mix: all, or mix: [" + String.join(", ", kinds) + "]")
@@ -57,12 +58,13 @@ final class RandomStepsReader {
                 FormKey.withDefault("from", KeyType.TIME, Duration.ZERO).from(RandomSteps::from));
         var until = form.add(
                 FormKey.required("until", KeyType.TIME, "use until: 2m").from(RandomSteps::until));
-        var pace = FormKey.optional("pace", KeyType.mapping(pace()));
+        var pace = FormKey.optional("pace", KeyType.mapping(paceForm()));
         if (hasPace) {
             form.add(pace.from(RandomSteps::pace));
         }
+
         return form.build((keys, symbols) -> {
-            var rhythm = hasPace ? pace.get(keys, symbols) : Optional.<Pace>empty();
+            var chosenPace = hasPace ? pace.get(keys, symbols) : Optional.<Pace>empty();
             var chosen = mix.read(keys, symbols);
             var start = from.get(keys, symbols);
             var end = until.read(keys, symbols);
@@ -70,35 +72,39 @@ final class RandomStepsReader {
                 keys.error("until", "the period ends before it starts", "set until to a later time than from");
                 return Optional.empty();
             }
-            return chosen.flatMap(chosenKinds -> end.map(time -> new RandomSteps(chosenKinds, start, time, rhythm)));
+            return chosen.flatMap(
+                    chosenKinds -> end.map(time -> new RandomSteps(chosenKinds, start, time, chosenPace)));
         });
     }
 
-    private static Form<Pace> pace() {
+    private static Form<Pace> paceForm() {
         var form = new Form.Builder<Pace>();
-        var every = form.add(time("every", Pace.MIN_DURATION).from(Pace::every));
-        var shortest = form.add(time("shortest", Pace.MIN_DURATION).from(Pace::shortest));
-        form.add(time("longest", Pace.MIN_DURATION).from(Pace::longest));
+        var every = form.add(durationKey("every", Pace.MIN_DURATION).from(Pace::every));
+        var shortest = form.add(durationKey("shortest", Pace.MIN_DURATION).from(Pace::shortest));
+        form.add(durationKey("longest", Pace.MIN_DURATION).from(Pace::longest));
         return form.build((keys, symbols) -> {
             var interval = every.read(keys, symbols);
-            var least = shortest.read(keys, symbols);
-            var most = time("longest", least.orElse(Pace.MIN_DURATION)).read(keys, symbols);
-            return interval.flatMap(gap -> least.flatMap(min -> most.map(max -> new Pace(gap, min, max))));
+            var minimum = shortest.read(keys, symbols);
+            var maximum =
+                    durationKey("longest", minimum.orElse(Pace.MIN_DURATION)).read(keys, symbols);
+            if (interval.isEmpty() || minimum.isEmpty() || maximum.isEmpty()) {
+                return Optional.empty();
+            }
+            return Optional.of(new Pace(interval.get(), minimum.get(), maximum.get()));
         });
     }
 
-    private static FormKey<Duration> time(String key, Duration least) {
-        var remedy = "set " + key + " to at least " + Units.formatDuration(least);
+    private static FormKey<Duration> durationKey(String key, Duration minimum) {
+        var remedy = "set " + key + " to at least " + Units.formatDuration(minimum);
         var type = KeyType.TIME.checked(
-                (time, symbols) -> KeyType.require(time.compareTo(least) >= 0, "the duration is too short", remedy));
+                (time, symbols) -> KeyType.require(time.compareTo(minimum) >= 0, "the duration is too short", remedy));
         return FormKey.required(key, type, "use pace: { every: 5s, shortest: 1s, longest: 20s }");
     }
 
-    private static Optional<List<String>> mix(
-            Keys keys, List<String> kinds, List<String> extras, ScenarioSymbols symbols) {
-
+    private static Optional<List<String>> readMix(
+            Keys keys, List<String> kinds, List<String> rowKinds, ScenarioSymbols symbols) {
         var allKinds = new ArrayList<>(kinds);
-        if (symbols.storesRows() && extras.contains(StatementGenerator.KIND)) {
+        if (symbols.storesRows() && rowKinds.contains(StatementGenerator.KIND)) {
             allKinds.add(StatementGenerator.KIND);
         }
         var mix = new LinkedHashSet<String>();
@@ -106,11 +112,11 @@ final class RandomStepsReader {
             Keys.read(
                             value,
                             "mix",
-                            text -> extras.contains(text) ? List.of(text) : kinds(text, allKinds),
+                            text -> rowKinds.contains(text) ? List.of(text) : expandKind(text, allKinds),
                             symbols.problems())
                     .ifPresent(mix::addAll);
         }
-        if (!symbols.storesRows() && extras.stream().anyMatch(mix::contains)) {
+        if (!symbols.storesRows() && rowKinds.stream().anyMatch(mix::contains)) {
             keys.error(
                     "mix",
                     "schema changes and snapshots need nodes that store rows",
@@ -119,7 +125,7 @@ final class RandomStepsReader {
         return mix.isEmpty() ? Optional.empty() : Optional.of(List.copyOf(mix));
     }
 
-    private static List<String> kinds(String text, List<String> kinds) {
+    private static List<String> expandKind(String text, List<String> kinds) {
         if (text.equals(ALL)) {
             return kinds;
         }

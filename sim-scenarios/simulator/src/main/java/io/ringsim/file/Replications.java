@@ -54,9 +54,9 @@ public final class Replications {
         ReplicationStrategy strategy = ReplicationStrategy.of(className, options, datacenters);
         var expanded = new TreeMap<>(options);
         if (isPerDatacenter(strategy)) {
-            String everywhere = expanded.remove(FACTOR);
-            if (everywhere != null) {
-                datacenters.forEach(datacenter -> expanded.putIfAbsent(datacenter, everywhere));
+            String commonFactor = expanded.remove(FACTOR);
+            if (commonFactor != null) {
+                datacenters.forEach(datacenter -> expanded.putIfAbsent(datacenter, commonFactor));
             }
         }
         return new KeyspaceSpec.Replication(strategy.name(), expanded);
@@ -77,13 +77,13 @@ public final class Replications {
         var options = new TreeMap<String, String>();
         if (colon >= 0) {
             for (String part : text.substring(colon + 1).split(",", -1)) {
-                option(text, part.strip(), options);
+                addOption(text, part.strip(), options);
             }
         }
         return checked(className, options, datacenters);
     }
 
-    private static void option(String text, String part, SortedMap<String, String> options) {
+    private static void addOption(String text, String part, SortedMap<String, String> options) {
         int split = Math.max(part.lastIndexOf('='), part.lastIndexOf(':'));
         String name = split < 0 ? FACTOR : part.substring(0, split).strip();
         String factor = part.substring(split + 1).strip();

@@ -25,6 +25,7 @@ public final class RequestRates {
             "use 500/s, 20k/s, \"ramp(10k/s, 80k/s, 1h)\", or a list such as [\"hold(10k/s, 5m)\", 20k/s]";
 
     private static final int MAX_ROW_BYTES = 256 << 10;
+    private static final double MAX_PER_SECOND = 1e9;
 
     private RequestRates() {}
 
@@ -46,7 +47,7 @@ public final class RequestRates {
     /** Parses a rate or its stages, and throws {@link MalformedTextException} if the text is invalid. */
     public static RequestRate parse(String text) {
         var stages = Stream.of(SEPARATOR.split(text, -1))
-                .map(stage -> stage(stage.strip()))
+                .map(stage -> parseStage(stage.strip()))
                 .toList();
         if (stages.subList(0, stages.size() - 1).stream()
                 .anyMatch(stage -> stage.length().isZero())) {
@@ -56,31 +57,33 @@ public final class RequestRates {
         return new RequestRate(stages);
     }
 
-    private static RequestRate.Stage stage(String text) {
+    private static RequestRate.Stage parseStage(String text) {
         var call = CALL.matcher(text);
         if (!call.matches()) {
-            return new RequestRate.Stage(perSecond(text), perSecond(text), Duration.ZERO);
+            return new RequestRate.Stage(parsePerSecond(text), parsePerSecond(text), Duration.ZERO);
         }
         var arguments = call.group(2).split(",", -1);
         int last = arguments.length - 1;
-        if (last != (call.group(1).equals("ramp") ? 2 : 1)
-                || Units.time(arguments[last]).isZero()) {
+        int rateCount = call.group(1).equals("ramp") ? 2 : 1;
+        if (arguments.length != rateCount + 1 || Units.time(arguments[last]).isZero()) {
             throw new MalformedTextException(
                     "'" + text + "' is not a valid stage",
                     "use hold(RATE, TIME) or ramp(FROM, TO, TIME), with a time above 0s");
         }
         return new RequestRate.Stage(
-                perSecond(arguments[0].strip()), perSecond(arguments[last - 1].strip()), Units.time(arguments[last]));
+                parsePerSecond(arguments[0].strip()),
+                parsePerSecond(arguments[last - 1].strip()),
+                Units.time(arguments[last]));
     }
 
-    private static double perSecond(String text) {
+    private static double parsePerSecond(String text) {
         var rate = RATE.matcher(text);
         if (!rate.matches()) {
             throw new MalformedTextException("'" + text + "' is not a request rate", REMEDY);
         }
         double perSecond = Double.parseDouble(
                 rate.group(1) + rate.group(2).replaceAll("[kK]", "e3").replace("M", "e6"));
-        if (perSecond > 1e9) {
+        if (perSecond > MAX_PER_SECOND) {
             throw new MalformedTextException("'" + text + "' is out of range", "use at most 1000M/s");
         }
         return perSecond;

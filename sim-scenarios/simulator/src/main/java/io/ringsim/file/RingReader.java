@@ -1,6 +1,7 @@
 package io.ringsim.file;
 
 import io.ringsim.host.setting.Profile;
+import io.ringsim.input.Suggestion;
 import io.ringsim.input.Units;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
@@ -22,11 +23,22 @@ final class RingReader {
     static final int MAX_TOKENS = 4_096;
     static final String DEFAULT_RACK = "rack1";
 
+    /** With more racks than this, an unknown rack is probably a typing error rather than a new rack. */
+    private static final int MAX_RACKS_FOR_HINT = 8;
+
+    /** The values of a datacenter that apply to its nodes. */
+    private record NodeDefaults(String datacenter, List<String> racks, int numTokens, Partitioner partitioner) {}
+
     private final ScenarioSymbols symbols;
     private final Profile profile;
     private final boolean isProfileOverridden;
-    private int named;
+
+    /** The number of generated names. The numbering continues across the datacenters. */
+    private int numberedNodeCount;
+
+    /** The offset of the next datacenter's evenly spaced tokens, which keeps them apart from those of the earlier ones. */
     private int datacentersRead;
+
     private int nodesPerHost = 1;
 
     RingReader(ScenarioSymbols symbols, Profile profile, boolean isProfileOverridden) {
@@ -50,11 +62,11 @@ final class RingReader {
         nodesPerHost = hosting.nodesPerHost();
         var datacenters = new ArrayList<RingSpec.Datacenter>();
         if (keys.require("datacenters", "use datacenters: { dc1: { nodes: 6 } }")) {
-            keys.map("datacenters").ifPresent(map -> datacenters.addAll(datacenters(map, partitioner)));
+            keys.map("datacenters").ifPresent(map -> datacenters.addAll(readDatacenters(map, partitioner)));
         }
         keys.finish();
         var ring = new RingSpec(partitioner, datacenters, hosting);
-        symbols.ring(ring);
+        symbols.setRing(ring);
         if (ring.nodes().isEmpty() && !symbols.problems().hasErrors()) {
             keys.error("datacenters", "the ring has no nodes", "use datacenters: { dc1: { nodes: 6 } }");
         }
@@ -66,7 +78,7 @@ final class RingReader {
     /** Adds the datacenters that an imported ring is yet to get. */
     void addEmpty(Keys map) {
         var datacenters = new ArrayList<>(symbols.ring().datacenters());
-        for (var added : datacenters(map, symbols.ring().partitioner())) {
+        for (var added : readDatacenters(map, symbols.ring().partitioner())) {
             if (symbols.datacenters().contains(added.name()) || !added.nodes().isEmpty()) {
                 map.error(
                         added.name(),
@@ -75,50 +87,68 @@ final class RingReader {
             }
             datacenters.add(added);
         }
-        symbols.ring(symbols.ring().withDatacenters(datacenters));
+        symbols.setRing(symbols.ring().withDatacenters(datacenters));
     }
 
-    private List<RingSpec.Datacenter> datacenters(Keys map, Partitioner partitioner) {
+    private List<RingSpec.Datacenter> readDatacenters(Keys map, Partitioner partitioner) {
         var datacenters = new ArrayList<RingSpec.Datacenter>();
         map.forEach((name, value) -> Keys.of(value, map.path() + "." + name, symbols.problems())
                 .filter(any -> Names.LOCATION.check(name, map.placeOf(name), symbols.problems()))
-                .ifPresent(keys -> datacenters.add(datacenter(name, keys, partitioner))));
+                .ifPresent(keys -> datacenters.add(readDatacenter(name, keys, partitioner))));
         return datacenters;
     }
 
-    private RingSpec.Datacenter datacenter(String name, Keys keys, Partitioner partitioner) {
-        List<String> racks = racks(keys);
+    private RingSpec.Datacenter readDatacenter(String name, Keys keys, Partitioner partitioner) {
+        List<String> racks = readRacks(keys);
         int numTokens = numTokens(keys, symbols.isDrawn(ConfigurationGenerator.NUM_TOKENS) ? 1 : profile.numTokens());
-        var nodes = new ArrayList<RingSpec.Node>();
+        var defaults = new NodeDefaults(name, racks, numTokens, partitioner);
+
+        List<RingSpec.Node> nodes = List.of();
         Optional<Yaml> value = keys.value("nodes");
         if (value.isEmpty()) {
             keys.require("nodes", "use nodes: 6");
         } else if (value.get() instanceof Yaml.Mapping mapping) {
-            new Keys(mapping, keys.path() + ".nodes", symbols.problems())
-                    .forEach((node, spec) -> namedNode(node, spec, name, racks, numTokens, nodes.size(), partitioner)
-                            .ifPresent(nodes::add));
-            if (keys.has("tokens")) {
-                keys.error("tokens", "tokens must be set per node when nodes are named", "move them to the nodes");
-            }
+            nodes = readNamedNodes(keys, mapping, defaults);
         } else {
-            int count =
-                    keys.read("nodes", text -> Units.count(text, 0, MAX_NODES)).orElse(0);
-            for (int i = 0; i < count; i++) {
-                var node = new NodeId("n" + ++named);
-                symbols.addNode(node, value.get().place());
-                var location = new Location(name, RingSpec.defaultRack(racks, i, nodesPerHost));
-                nodes.add(new RingSpec.Node(node, location, numTokens, List.of()));
-            }
-            if (keys.has("tokens") && count > 0) {
-                assignTokens(keys, nodes, numTokens, partitioner);
-            }
+            nodes = readCountedNodes(keys, value.get(), defaults);
         }
+
         datacentersRead++;
         keys.finish();
         return new RingSpec.Datacenter(name, racks, numTokens, nodes);
     }
 
-    private List<String> racks(Keys keys) {
+    private List<RingSpec.Node> readNamedNodes(Keys keys, Yaml.Mapping mapping, NodeDefaults defaults) {
+        var nodes = new ArrayList<RingSpec.Node>();
+        new Keys(mapping, keys.path() + ".nodes", symbols.problems())
+                .forEach((name, value) ->
+                        readNamedNode(name, value, nodes.size(), defaults).ifPresent(nodes::add));
+        if (keys.has("tokens")) {
+            keys.error("tokens", "tokens must be set per node when nodes are named", "move them to the nodes");
+        }
+        return nodes;
+    }
+
+    private List<RingSpec.Node> readCountedNodes(Keys keys, Yaml value, NodeDefaults defaults) {
+        var nodes = new ArrayList<RingSpec.Node>();
+        int count = keys.read("nodes", text -> Units.count(text, 0, MAX_NODES)).orElse(0);
+        for (int i = 0; i < count; i++) {
+            numberedNodeCount++;
+            var node = new NodeId("n" + numberedNodeCount);
+            symbols.addNode(node, value.place());
+            nodes.add(new RingSpec.Node(node, defaultLocation(i, defaults), defaults.numTokens(), List.of()));
+        }
+        if (keys.has("tokens") && count > 0) {
+            assignTokens(keys, nodes, defaults.numTokens(), defaults.partitioner());
+        }
+        return nodes;
+    }
+
+    private Location defaultLocation(int position, NodeDefaults defaults) {
+        return new Location(defaults.datacenter(), RingSpec.defaultRack(defaults.racks(), position, nodesPerHost));
+    }
+
+    private List<String> readRacks(Keys keys) {
         var racks = new ArrayList<String>();
         for (Yaml item : keys.list("racks")) {
             Keys.text(item, "racks", symbols.problems()).ifPresent(rack -> {
@@ -136,7 +166,8 @@ final class RingReader {
     int numTokens(Keys keys, int fallback) {
         int count = keys.read("num_tokens", text -> Units.count(text, 1, MAX_TOKENS))
                 .orElse(fallback);
-        if (profile == Profile.V0_6 && count > 1 && isProfileOverridden) {
+        boolean exceedsProfile = profile == Profile.V0_6 && count > 1;
+        if (exceedsProfile && isProfileOverridden) {
             symbols.problems()
                     .warning(
                             keys.placeOf("num_tokens"),
@@ -144,38 +175,35 @@ final class RingReader {
                             "use num_tokens: 1");
             return 1;
         }
-        if (profile == Profile.V0_6 && count > 1) {
+        if (exceedsProfile) {
             keys.error("num_tokens", "profile 0.6 allows only one token per node", "use num_tokens: 1");
         }
         return count;
     }
 
-    private Optional<RingSpec.Node> namedNode(
-            String name,
-            Yaml value,
-            String datacenter,
-            List<String> racks,
-            int numTokens,
-            int position,
-            Partitioner partitioner) {
+    private Optional<RingSpec.Node> readNamedNode(String name, Yaml value, int position, NodeDefaults defaults) {
         Optional<NodeId> id = nodeId(name, value);
         if (id.isEmpty() || !symbols.addNode(id.get(), value.place())) {
             return Optional.empty();
         }
-        String rack = RingSpec.defaultRack(racks, position, nodesPerHost);
         if (value instanceof Yaml.Scalar scalar && scalar.isNull()) {
-            return Optional.of(new RingSpec.Node(id.get(), new Location(datacenter, rack), numTokens, List.of()));
+            return Optional.of(
+                    new RingSpec.Node(id.get(), defaultLocation(position, defaults), defaults.numTokens(), List.of()));
         }
-        return Keys.of(value, name, symbols.problems()).map(keys -> {
-            String nodeRack = keys.text("rack").orElse(rack);
-            if (!racks.contains(nodeRack)) {
-                keys.error("rack", "unknown rack " + nodeRack + " in " + datacenter, remedyForRack(nodeRack, racks));
-            }
-            List<Token> tokens = tokens(keys, id.get(), partitioner);
-            int count = tokens.isEmpty() ? numTokens(keys, numTokens) : checkTokenCount(keys, tokens.size());
-            keys.finish();
-            return new RingSpec.Node(id.get(), new Location(datacenter, nodeRack), count, tokens);
-        });
+        return Keys.of(value, name, symbols.problems()).map(keys -> readNodeKeys(id.get(), keys, position, defaults));
+    }
+
+    private RingSpec.Node readNodeKeys(NodeId node, Keys keys, int position, NodeDefaults defaults) {
+        var racks = defaults.racks();
+        String rack = keys.text("rack").orElse(RingSpec.defaultRack(racks, position, nodesPerHost));
+        if (!racks.contains(rack)) {
+            keys.error("rack", "unknown rack " + rack + " in " + defaults.datacenter(), remedyForRack(rack, racks));
+        }
+
+        List<Token> tokens = tokens(keys, node, defaults.partitioner());
+        int count = tokens.isEmpty() ? numTokens(keys, defaults.numTokens()) : checkTokenCount(keys, tokens.size());
+        keys.finish();
+        return new RingSpec.Node(node, new Location(defaults.datacenter(), rack), count, tokens);
     }
 
     private Optional<NodeId> nodeId(String name, Yaml value) {
@@ -188,8 +216,8 @@ final class RingReader {
     }
 
     static String remedyForRack(String rack, List<String> racks) {
-        return io.ringsim.input.Suggestion.remedy(rack, racks)
-                + (racks.size() > 8 ? "" : " (add it to racks if it is new)");
+        return Suggestion.remedy(rack, racks)
+                + (racks.size() > MAX_RACKS_FOR_HINT ? "" : " (add it to racks if it is new)");
     }
 
     /** Returns the tokens listed for a node, or an empty list if they are to be generated from the seed. */
@@ -220,7 +248,7 @@ final class RingReader {
     private void assignTokens(Keys keys, List<RingSpec.Node> nodes, int numTokens, Partitioner partitioner) {
         Yaml value = keys.value("tokens").orElseThrow();
         if (value instanceof Yaml.Scalar scalar && scalar.text().equals("even")) {
-            even(keys, nodes, numTokens, partitioner, value);
+            assignEvenTokens(keys, nodes, numTokens, partitioner, value);
             return;
         }
         List<Yaml> items = Keys.items(value, "tokens", symbols.problems());
@@ -245,7 +273,8 @@ final class RingReader {
         }
     }
 
-    private void even(Keys keys, List<RingSpec.Node> nodes, int numTokens, Partitioner partitioner, Yaml value) {
+    private void assignEvenTokens(
+            Keys keys, List<RingSpec.Node> nodes, int numTokens, Partitioner partitioner, Yaml value) {
         Optional<List<Token>> tokens = EvenTokens.of(partitioner, nodes.size() * numTokens, datacentersRead);
         if (tokens.isEmpty()) {
             keys.error(

@@ -37,12 +37,12 @@ public final class ScenarioLock {
             return new RingSpec.Node(node.node(), node.location(), tokens.size(), tokens);
         });
         var timeline = scenario.timeline().stream()
-                .map(step -> step.with(locked(step.action(), ring.configuredTokens(scenario))))
+                .map(step -> step.with(withLockedTokens(step.action(), ring.configuredTokens(scenario))))
                 .toList();
         return scenario.withSeed(seed).withRing(placed).withTimeline(timeline);
     }
 
-    private static Step.Action locked(Step.Action action, SortedMap<NodeId, List<Token>> assignedTokens) {
+    private static Step.Action withLockedTokens(Step.Action action, SortedMap<NodeId, List<Token>> assignedTokens) {
         if (!(action instanceof OperatorAction.Bootstrap bootstrap)) {
             return action;
         }

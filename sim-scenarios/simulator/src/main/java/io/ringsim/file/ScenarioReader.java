@@ -140,8 +140,8 @@ public final class ScenarioReader {
             HostingReader.rejectHostsSection(keys, problems);
             problems.throwIfAny(); // without a ring, each name of a node would be another error
         }
-        List<Profile> profiles = profiles(keys, problems);
-        Scenario first = new ScenarioReader(problems, folder).scenario(keys, source, profiles.get(0));
+        List<Profile> profiles = readProfiles(keys, problems);
+        Scenario first = new ScenarioReader(problems, folder).readScenario(keys, source, profiles.get(0));
         problems.throwIfAny();
         keys.map("model").ifPresent(model -> PluginChecks.warnIfIdle(first, model, problems));
         var alternatives = new ArrayList<Scenario.Alternative>();
@@ -164,17 +164,17 @@ public final class ScenarioReader {
     private static Scenario readAgain(Yaml document, Source source, Path folder, Profile profile) {
         var problems = new Problems();
         Scenario scenario = new ScenarioReader(problems, folder)
-                .scenario(Keys.of(document, "", problems).orElseThrow(), source, profile);
+                .readScenario(Keys.of(document, "", problems).orElseThrow(), source, profile);
         problems.throwIfAny();
         return scenario;
     }
 
     /** Returns the profiles among which the seed chooses; at least one. */
-    private static List<Profile> profiles(Keys keys, Problems problems) {
+    private static List<Profile> readProfiles(Keys keys, Problems problems) {
         var profiles = new ArrayList<Profile>();
         List<Yaml> items = keys.list("profile");
         for (Yaml item : items) {
-            Keys.read(item, "profile", ScenarioReader::profile, problems).ifPresent(profiles::add);
+            Keys.read(item, "profile", ScenarioReader::parseProfile, problems).ifPresent(profiles::add);
         }
         if (items.isEmpty() && keys.value("profile").orElse(null) instanceof Yaml.Sequence) {
             keys.error("profile", "the list of profiles is empty", "use profile: [ringsim, \"4.1\"]");
@@ -182,90 +182,66 @@ public final class ScenarioReader {
         return profiles.isEmpty() ? List.of(Profile.RINGSIM) : profiles;
     }
 
-    private Scenario scenario(Keys keys, Source source, Profile profile) {
+    /** Reads the sections in the order of their references: each may refer only to the symbols of the earlier ones. */
+    private Scenario readScenario(Keys keys, Source source, Profile profile) {
         if (keys.require("ringsim", "use ringsim: 1, the version of this format")) {
-            keys.read("ringsim", ScenarioReader::version);
+            keys.read("ringsim", ScenarioReader::parseVersion);
         }
         String name = keys.read("name", ScenarioReader::name).orElseGet(() -> nameOf(Path.of(source.name())));
         keys.has(BaseFiles.KEY); // resolved already, but a candidate for suggestions
         String description = keys.text("description").orElse("");
         List<String> tags = keys.list("tags").stream()
-                .flatMap(item -> Keys.read(item, "tags", ScenarioReader::tag, problems).stream())
+                .flatMap(item -> Keys.read(item, "tags", ScenarioReader::parseTag, problems).stream())
                 .toList();
-        keys.present(List.of(
-                "profile",
-                "seeds",
-                "vary",
-                NamedVariants.KEY,
-                Variant.KEY)); // marks the keys as known; the callers have read them
-        long seed = keys.read("seed", ScenarioReader::seed).orElse(Scenario.DEFAULT_SEED);
+        // Marks the keys that the callers have read as known.
+        keys.present(List.of("profile", "seeds", "vary", NamedVariants.KEY, Variant.KEY));
+        long seed = keys.read("seed", ScenarioReader::parseSeed).orElse(Scenario.DEFAULT_SEED);
         Limits limits = LIMITS.get(keys, symbols);
-        MembershipKind membership = keys.read("membership", ScenarioReader::membership)
+
+        MembershipKind membership = keys.read("membership", ScenarioReader::parseMembership)
                 .orElse(RingSettings.of(profile).membership());
-        symbols.membership(membership);
+        symbols.setMembership(membership);
         List<String> drawn = DrawnReader.read(keys, problems);
         symbols.drawn(drawn);
-        var rings = new RingReader(symbols, profile, isOverridden(keys, "profile", source));
-        Optional<ImportedRing> imported = ring(keys, rings, profile);
-        stopIfIncomplete(
-                keys,
-                keys.peekAll("ring.datacenters.*").size(),
-                symbols.ring().nodes().stream()
-                        .map(node -> node.location().datacenter())
-                        .distinct()
-                        .count());
-        List<KeyspaceSpec> keyspaces = keyspaces(keys, imported, profile);
+        boolean isProfileOverridden = isOverridden(keys, "profile", source);
+        var ringReader = new RingReader(symbols, profile, isProfileOverridden);
+        Optional<ImportedRing> imported = readRing(keys, ringReader, profile);
+        List<KeyspaceSpec> keyspaces = readKeyspaces(keys, imported, profile);
 
         Optional<Keys> modelKeys = keys.map("model");
         Model model = modelKeys
                 .map(map -> new ModelReader(symbols).read(map, profile, membership, keyspaces))
                 .orElse(Model.defaults(profile));
-        symbols.model(model);
-        if (keys.has("workload") || keys.has("workloads")) {
-            stopIfIncomplete(
-                    keys,
-                    keys.peekAll("keyspaces.*.tables.*").size(),
-                    keyspaces.stream()
-                            .mapToLong(keyspace -> keyspace.tables().size()
-                                    + keyspace.rowTables().size())
-                            .sum());
-        }
-        List<Workload> workloads = WorkloadReader.readAll(keys, symbols);
-        if (keys.has("workload") || keys.has("workloads")) {
-            symbols.clients(workloads);
-        }
+        symbols.setModel(model);
+        List<Workload> workloads = readWorkloads(keys, keyspaces);
         var metrics = CustomMetric.read(keys.list("metrics"), symbols);
+
         var timeline = new ArrayList<Step>();
         imported.ifPresent(ring -> timeline.addAll(ImportReader.initialSteps(ring)));
         List<Yaml> steps = keys.list("timeline");
-        var timelineReader = new TimelineReader(symbols, rings);
+        var timelineReader = new TimelineReader(symbols, ringReader);
         timeline.addAll(timelineReader.read(steps));
-        symbols.timeline(timeline);
+        symbols.setTimeline(timeline);
         Optional<RandomSteps> operations =
                 keys.map("operations").flatMap(map -> RandomStepsReader.OPERATIONS.readAll(map, symbols));
         Optional<RandomSteps> faults =
                 keys.map("faults").flatMap(map -> RandomStepsReader.FAULTS.readAll(map, symbols));
-        double dense = keys.read("dense", Units::fraction).orElse(0.0);
-        if (dense > 0 && (!timeline.isEmpty() || !(keys.has("operations") || keys.has("faults")))) {
-            keys.error("dense", "dense needs random operations or faults, and an empty timeline", "use dense: 0%");
-        } else if (dense > 0 && profile != Profile.RINGSIM && !isOverridden(keys, "profile", source)) {
-            problems.warning(keys.placeOf("dense"), "profile " + profile + " has no dense seeds", "remove dense");
-        }
+        double dense = readDense(keys, timeline, profile, isProfileOverridden);
         var invariants = CustomInvariant.read(keys.list("invariants"), symbols);
-        var expect = new ArrayList<Expectation>();
-        for (Yaml item : keys.list("expect")) {
-            Keys.of(item, "expect", problems).ifPresent(entry -> expect.addAll(Expectations.readAll(entry, symbols)));
-        }
+        List<Expectation> expect = readExpectations(keys);
+
         keys.finish();
         Names.checkNodes(symbols);
         symbols.finish();
         checkCapacity(keys, keyspaces, model);
         modelKeys.ifPresent(
                 map -> ModelReader.checkAllocator(map, model, symbols.ring().partitioner()));
-        timelineReader.check(timeline);
-        timelineReader.checkTimes(limits.virtual());
-        timelineReader.checkNeeds(
-                membership, !(keys.value("profile").orElse(null) instanceof Yaml.Sequence) || keys.has("membership"));
+        var timelineChecks = timelineReader.checks();
+        timelineChecks.checkPreconditions(timeline);
+        timelineChecks.checkTimes(limits.virtual());
+        boolean hasProfileList = keys.value("profile").orElse(null) instanceof Yaml.Sequence;
+        timelineChecks.checkNeeds(membership, !hasProfileList || keys.has("membership"));
+
         return new Scenario(
                 name,
                 description,
@@ -289,6 +265,44 @@ public final class ScenarioReader {
                 List.of());
     }
 
+    private List<Workload> readWorkloads(Keys keys, List<KeyspaceSpec> keyspaces) {
+        boolean hasClients = keys.has("workload") || keys.has("workloads");
+        if (hasClients) {
+            long tableCount = keyspaces.stream()
+                    .mapToLong(keyspace ->
+                            keyspace.tables().size() + keyspace.rowTables().size())
+                    .sum();
+            stopIfIncomplete(keys, keys.peekAll("keyspaces.*.tables.*").size(), tableCount);
+        }
+        List<Workload> workloads = WorkloadReader.readAll(keys, symbols);
+        if (hasClients) {
+            symbols.clients(workloads);
+        }
+        return workloads;
+    }
+
+    private double readDense(Keys keys, List<Step> timeline, Profile profile, boolean isProfileOverridden) {
+        double dense = keys.read("dense", Units::fraction).orElse(0.0);
+        if (dense > 0) {
+            boolean hasOnlyRandomSteps = timeline.isEmpty() && (keys.has("operations") || keys.has("faults"));
+            if (!hasOnlyRandomSteps) {
+                keys.error("dense", "dense needs random operations or faults, and an empty timeline", "use dense: 0%");
+            } else if (profile != Profile.RINGSIM && !isProfileOverridden) {
+                problems.warning(keys.placeOf("dense"), "profile " + profile + " has no dense seeds", "remove dense");
+            }
+        }
+        return dense;
+    }
+
+    private List<Expectation> readExpectations(Keys keys) {
+        var expectations = new ArrayList<Expectation>();
+        for (Yaml item : keys.list("expect")) {
+            Keys.of(item, "expect", problems)
+                    .ifPresent(entry -> expectations.addAll(Expectations.readAll(entry, symbols)));
+        }
+        return expectations;
+    }
+
     /** Stops reading if errors have left datacenters or tables undefined, because each reference to them would be a false error. */
     private void stopIfIncomplete(Keys root, long declared, long defined) {
         if (problems.hasErrors() && defined < Math.max(1, declared)) {
@@ -305,28 +319,34 @@ public final class ScenarioReader {
                 .isPresent();
     }
 
-    private Optional<ImportedRing> ring(Keys keys, RingReader rings, Profile profile) {
-        List<String> ways = keys.present(List.of("ring", "import"));
-        if (ways.isEmpty()) {
+    private Optional<ImportedRing> readRing(Keys keys, RingReader ringReader, Profile profile) {
+        List<String> ringKeys = keys.present(List.of("ring", "import"));
+        if (ringKeys.isEmpty()) {
             keys.require("ring", "use either ring: or import:");
-        } else if (ways.size() > 1) {
+        } else if (ringKeys.size() > 1) {
             problems.error(
-                    keys.placeOf(ways.get(1)),
-                    ways.get(0) + " and " + ways.get(1) + " cannot be used together",
-                    "use either " + ways.get(0) + ": or " + ways.get(1) + ":");
+                    keys.placeOf(ringKeys.get(1)),
+                    ringKeys.get(0) + " and " + ringKeys.get(1) + " cannot be used together",
+                    "use either " + ringKeys.get(0) + ": or " + ringKeys.get(1) + ":");
         }
         Optional<ImportedRing> imported =
                 keys.map("import").flatMap(map -> ImportReader.read(map, folder, symbols, profile));
         imported.ifPresent(ring -> {
             ring.nodes().forEach(node -> symbols.addNode(node.node(), keys.placeOf("import")));
-            symbols.ring(ImportReader.ring(ring));
-            keys.map("import").flatMap(map -> map.map("datacenters")).ifPresent(rings::addEmpty);
+            symbols.setRing(ImportReader.ring(ring));
+            keys.map("import").flatMap(map -> map.map("datacenters")).ifPresent(ringReader::addEmpty);
         });
-        keys.map("ring").ifPresent(rings::read);
+        keys.map("ring").ifPresent(ringReader::read);
+
+        long datacenterCount = symbols.ring().nodes().stream()
+                .map(node -> node.location().datacenter())
+                .distinct()
+                .count();
+        stopIfIncomplete(keys, keys.peekAll("ring.datacenters.*").size(), datacenterCount);
         return imported;
     }
 
-    private List<KeyspaceSpec> keyspaces(Keys keys, Optional<ImportedRing> imported, Profile profile) {
+    private List<KeyspaceSpec> readKeyspaces(Keys keys, Optional<ImportedRing> imported, Profile profile) {
         Map<NodeId, Long> loads = imported.map(ImportedRing::loads).orElse(new TreeMap<>());
         List<KeyspaceSpec> keyspaces = keys.map("keyspaces")
                 .map(map -> new KeyspaceReader(symbols, loads).read(map))
@@ -336,7 +356,7 @@ public final class ScenarioReader {
         return keyspaces;
     }
 
-    private static int version(String text) {
+    private static int parseVersion(String text) {
         if (!text.equals("1")) {
             throw new MalformedTextException("format version '" + text + "' is not supported", "use ringsim: 1");
         }
@@ -360,7 +380,7 @@ public final class ScenarioReader {
         return NAME.matcher(text).matches() && text.getBytes(StandardCharsets.UTF_8).length <= NAME_BYTES;
     }
 
-    private static String tag(String text) {
+    private static String parseTag(String text) {
         if (!isName(text)) {
             throw new MalformedTextException(
                     "'" + text + "' is not a valid tag", "use a list of words, such as [smoke, scale-out]");
@@ -380,13 +400,13 @@ public final class ScenarioReader {
         return isName(plain) ? plain : "scenario";
     }
 
-    private static Profile profile(String text) {
+    private static Profile parseProfile(String text) {
         return Profile.of(text)
                 .orElseThrow(() -> new MalformedTextException(
                         "profile '" + text + "' is not known", "use one of " + Profile.names()));
     }
 
-    private static MembershipKind membership(String text) {
+    private static MembershipKind parseMembership(String text) {
         var names = Arrays.stream(MembershipKind.values())
                 .map(MembershipKind::toString)
                 .toList();
@@ -395,7 +415,7 @@ public final class ScenarioReader {
                         "membership '" + text + "' is not known", Suggestion.remedy(text, names)));
     }
 
-    private static long seed(String text) {
+    private static long parseSeed(String text) {
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException invalid) {
@@ -405,13 +425,13 @@ public final class ScenarioReader {
     }
 
     /** Adds two sizes, saturating at {@code Long.MAX_VALUE}. */
-    private static long sum(long first, long second) {
+    private static long saturatedAdd(long first, long second) {
         long sum = first + second;
         return sum < 0 ? Long.MAX_VALUE : sum;
     }
 
     private void checkCapacity(Keys keys, List<KeyspaceSpec> keyspaces, Model model) {
-        // Otherwise a mean says nothing, and ScenarioRing checks the loads.
+        // The mean load is comparable only with equal disks. ScenarioRing checks the exact loads later.
         boolean hasEqualDisks = model.overrides().isEmpty()
                 && model.disk().capacities().isEmpty()
                 && symbols.datacenters().size() == 1;
@@ -421,7 +441,7 @@ public final class ScenarioReader {
                     .flatMap(keyspace -> keyspace.rowTables().stream())
                     .mapToLong(table -> TABLE_OVERHEAD + table.rows() * (table.rowBytes() + ROW_OVERHEAD))
                     .sum();
-            long totalBytes = sum(sizes, rows);
+            long totalBytes = saturatedAdd(sizes, rows);
             long capacity = model.of(node.node(), node.location()).disk().capacityOf(node.node());
             if (totalBytes > capacity) {
                 keys.error(
@@ -440,6 +460,6 @@ public final class ScenarioReader {
                 .flatMap(keyspace -> keyspace.tables().stream())
                 .mapToLong(
                         table -> table.exceptions().getOrDefault(node.node(), hasEqualDisks ? table.dataPerNode() : 0))
-                .reduce(0, ScenarioReader::sum);
+                .reduce(0, ScenarioReader::saturatedAdd);
     }
 }

@@ -50,49 +50,48 @@ public final class ScenarioSchema {
     public static String text() {
         try (InputStream template = open(NAME);
                 InputStream texts = open("descriptions.properties")) {
-            var schema = new ObjectMapper()
-                    .readTree(new String(template.readAllBytes(), StandardCharsets.UTF_8)
-                            .replace(
-                                    "\"OPERATIONS\"",
-                                    all(Stream.concat(
-                                            RequestForms.ALL.stream().map(ScenarioSchema::operation),
-                                            Stream.concat(nodeSteps(), clientSteps()))))
-                            .replace("\"STEP_KEYS\": {}", STEP_KEYS.properties())
-                            .replace("\"TRIGGERS\"", TRIGGERS)
-                            .replace("\"FAULTS\"", all(faults()))
-                            .replace(
-                                    "\"BUILT_IN_STEPS\"",
-                                    MappingSchema.enumOf(Stream.concat(
-                                                    Faults.shapes().keySet().stream(),
-                                                    TimelineReader.OPERATIONS.stream())
-                                            .distinct()
-                                            .toList()))
-                            .replace(
-                                    "\"WORKLOAD\"", WorkloadReader.FORM.schema().json())
-                            .replace("\"LIMITS\"", ScenarioReader.LIMITS.type().schema())
-                            .replace("\"MODEL\"", ModelReader.SHAPE.json())
-                            .replace(
-                                    "\"RANDOM_FAULTS\"",
-                                    RandomStepsReader.FAULTS.schema().json())
-                            .replace(
-                                    "\"RANDOM_OPERATIONS\"",
-                                    RandomStepsReader.OPERATIONS.schema().json())
-                            .replace("\"DRAWN_KEYS\"", quoted(ConfigurationGenerator.KEYS))
-                            .replace("\"EXPECTATIONS\"", String.join(", ", Expectations.schemas()))
-                            .replace("(NAMES)", "(" + String.join("|", TimelineReader.OPERATIONS) + ")"));
+            var schema =
+                    new ObjectMapper().readTree(fillIn(new String(template.readAllBytes(), StandardCharsets.UTF_8)));
+
             var descriptions = new Properties();
             descriptions.load(texts);
             SettingTable.all()
-                    .forEach(setting ->
-                            descriptions.put("model." + setting.name(), setting.description() + defaults(setting)));
+                    .forEach(setting -> descriptions.put(
+                            "model." + setting.name(), setting.description() + describeDefaults(setting)));
             SettingTable.changeableAtRunTime()
                     .forEach(setting -> descriptions.put("set." + setting.name(), setting.description()));
-            describe(schema, "scenario", descriptions);
-            schema.path("$defs").properties().forEach(type -> describe(type.getValue(), type.getKey(), descriptions));
+            addDescriptions(schema, "scenario", descriptions);
+            schema.path("$defs")
+                    .properties()
+                    .forEach(type -> addDescriptions(type.getValue(), type.getKey(), descriptions));
             return schema.toPrettyString() + "\n";
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Replaces the placeholders of the template with the generated schemas. */
+    private static String fillIn(String template) {
+        var operations = Stream.concat(
+                RequestForms.ALL.stream().map(ScenarioSchema::operation), Stream.concat(nodeSteps(), clientSteps()));
+        var stepNames = Stream.concat(Faults.shapes().keySet().stream(), TimelineReader.OPERATIONS.stream())
+                .distinct()
+                .toList();
+        return template.replace("\"OPERATIONS\"", joinSchemas(operations))
+                .replace("\"STEP_KEYS\": {}", STEP_KEYS.properties())
+                .replace("\"TRIGGERS\"", TRIGGERS)
+                .replace("\"FAULTS\"", joinSchemas(faults()))
+                .replace("\"BUILT_IN_STEPS\"", MappingSchema.enumOf(stepNames))
+                .replace("\"WORKLOAD\"", WorkloadReader.FORM.schema().json())
+                .replace("\"LIMITS\"", ScenarioReader.LIMITS.type().schema())
+                .replace("\"MODEL\"", ModelReader.SHAPE.json())
+                .replace("\"RANDOM_FAULTS\"", RandomStepsReader.FAULTS.schema().json())
+                .replace(
+                        "\"RANDOM_OPERATIONS\"",
+                        RandomStepsReader.OPERATIONS.schema().json())
+                .replace("\"DRAWN_KEYS\"", quoted(ConfigurationGenerator.KEYS))
+                .replace("\"EXPECTATIONS\"", String.join(", ", Expectations.schemas()))
+                .replace("(NAMES)", "(" + String.join("|", TimelineReader.OPERATIONS) + ")");
     }
 
     /** Returns the top-level keys of a scenario. */
@@ -111,7 +110,7 @@ public final class ScenarioSchema {
     }
 
     /** Returns a sentence such as {@code Default: 3; 0 in profiles 4.0, 4.1.} */
-    private static String defaults(Setting<?> setting) {
+    private static String describeDefaults(Setting<?> setting) {
         var profiles = new LinkedHashMap<String, List<String>>();
         for (var profile : Profile.values()) {
             profiles.computeIfAbsent(setting.text(RingSettings.of(profile).tuning()), any -> new ArrayList<>())
@@ -134,28 +133,30 @@ public final class ScenarioSchema {
     }
 
     /** Adds a description to every key of a mapping, and to the keys of its nested mappings and alternatives. */
-    private static void describe(JsonNode schema, String path, Properties descriptions) {
+    private static void addDescriptions(JsonNode schema, String path, Properties descriptions) {
         var keys = schema.path("properties");
-        var step = (keys.has("table") && !keys.has("key") && !keys.has("tag") ? "cql." : "")
+        boolean isCqlStep = keys.has("table") && !keys.has("key") && !keys.has("tag");
+        var step = (isCqlStep ? "cql." : "")
                 + keys.path(keys.has("do") ? "do" : "fault").path("const").asText();
         for (var key : keys.properties()) {
             var keyPath = path + "." + key.getKey();
-            var ofStep = key.getKey().matches("do|fault") ? step : step + "." + key.getKey();
+            var pathInStep = key.getKey().matches("do|fault") ? step : step + "." + key.getKey();
+            // The most specific description wins.
             var text = descriptions.getProperty(
-                    key.getKey() + ":" + step, descriptions.getProperty(ofStep, descriptions.getProperty(keyPath)));
+                    key.getKey() + ":" + step, descriptions.getProperty(pathInStep, descriptions.getProperty(keyPath)));
             if (text != null) {
                 ((ObjectNode) key.getValue()).put("description", text);
             }
-            describe(key.getValue(), keyPath, descriptions);
+            addDescriptions(key.getValue(), keyPath, descriptions);
         }
-        schema.path("anyOf").forEach(alternative -> describe(alternative, path, descriptions));
-        schema.path("oneOf").forEach(alternative -> describe(alternative, path, descriptions));
+        schema.path("anyOf").forEach(alternative -> addDescriptions(alternative, path, descriptions));
+        schema.path("oneOf").forEach(alternative -> addDescriptions(alternative, path, descriptions));
         if (schema.has("additionalProperties")) {
-            describe(schema.get("additionalProperties"), path, descriptions);
+            addDescriptions(schema.get("additionalProperties"), path, descriptions);
         }
     }
 
-    private static String all(Stream<MappingSchema> shapes) {
+    private static String joinSchemas(Stream<MappingSchema> shapes) {
         return shapes.map(NodeCount::addTo).map(MappingSchema::json).collect(Collectors.joining(",\n        "));
     }
 

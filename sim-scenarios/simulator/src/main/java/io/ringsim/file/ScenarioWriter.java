@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
@@ -40,7 +41,7 @@ public final class ScenarioWriter {
     /** Returns the document, to be edited, printed or read. A setting that differs between several profiles is omitted. */
     public static Yaml.Mapping toTree(Scenario scenario) {
         if (scenario.alternatives().isEmpty()) {
-            return new ScenarioWriter(scenario).document();
+            return new ScenarioWriter(scenario).writeDocument();
         }
         var profiles = new Yaml.Flow(scenario.profiles().stream()
                 .map(profile -> "\"" + profile + "\"")
@@ -62,7 +63,7 @@ public final class ScenarioWriter {
         }
     }
 
-    private Yaml.Mapping document() {
+    private Yaml.Mapping writeDocument() {
         yaml.put("ringsim", "1");
         yaml.put("name", YamlText.quoted(scenario.name()));
         if (!scenario.description().isEmpty()) {
@@ -74,14 +75,14 @@ public final class ScenarioWriter {
                     YamlText.list(
                             0, scenario.tags().stream().map(YamlText::quoted).toList()));
         }
-        setup();
+        writeSetup();
         yaml.list("timeline", scenario.timeline(), new StepText(scenario.ring())::of);
         yaml.list("expect", scenario.expect(), Expectations::text);
         yaml.put("limits", ScenarioReader.LIMITS.type().format(scenario.limits()));
         return DrawnReader.withoutPlaceholders(yaml.toTree(), scenario.drawn());
     }
 
-    private void setup() {
+    private void writeSetup() {
         yaml.put("profile", "\"" + scenario.profile() + "\"");
         yaml.put("membership", scenario.membership().toString());
         yaml.put("seed", Long.toString(scenario.seed()));
@@ -91,8 +92,8 @@ public final class ScenarioWriter {
         if (scenario.dense() > 0) {
             yaml.put("dense", Units.formatFraction(scenario.dense()));
         }
-        ring();
-        keyspaces();
+        writeRing();
+        writeKeyspaces();
         ModelReader.write(scenario.model(), yaml.section("model"));
         WorkloadReader.write(scenario.workloads(), yaml);
         if (!scenario.metrics().isEmpty()) {
@@ -107,12 +108,12 @@ public final class ScenarioWriter {
         scenario.faults().map(RandomStepsReader.FAULTS::write).ifPresent(keys -> yaml.put("faults", keys.toString()));
     }
 
-    private void ring() {
+    private void writeRing() {
         var ring = yaml.section("ring");
         ring.put("partitioner", scenario.ring().partitioner().name());
         HostingReader.changedKeys(scenario.ring().hosting()).forEach(ring::put);
         var datacenters = ring.section("datacenters");
-        int named = 0;
+        int numberedNodeCount = 0;
         for (RingSpec.Datacenter datacenter : scenario.ring().datacenters()) {
             var keys = datacenters.section(datacenter.name());
             keys.put(
@@ -120,12 +121,12 @@ public final class ScenarioWriter {
                     YamlText.list(
                             3, datacenter.racks().stream().map(YamlText::quoted).toList()));
             keys.put("num_tokens", Integer.toString(datacenter.numTokens()));
-            if (isPlain(datacenter, named)) {
+            if (isPlain(datacenter, numberedNodeCount)) {
                 keys.put("nodes", Integer.toString(datacenter.nodes().size()));
-                named += datacenter.nodes().size();
+                numberedNodeCount += datacenter.nodes().size();
             } else {
                 var nodes = keys.section("nodes");
-                datacenter.nodes().forEach(node -> nodes.put(node.node().value(), node(node, datacenter)));
+                datacenter.nodes().forEach(node -> nodes.put(node.node().value(), formatNode(node, datacenter)));
             }
         }
     }
@@ -134,23 +135,24 @@ public final class ScenarioWriter {
      * Returns whether all nodes of the datacenter have default names, racks and tokens, so that a node count describes
      * them fully.
      */
-    private boolean isPlain(RingSpec.Datacenter datacenter, int named) {
+    private boolean isPlain(RingSpec.Datacenter datacenter, int numberedNodeCount) {
         List<RingSpec.Node> nodes = datacenter.nodes();
         for (int i = 0; i < nodes.size(); i++) {
             RingSpec.Node node = nodes.get(i);
             String rack = RingSpec.defaultRack(
                     datacenter.racks(), i, scenario.ring().hosting().nodesPerHost());
-            if (!node.node().value().equals("n" + (named + i + 1))
-                    || !node.location().rack().equals(rack)
-                    || node.numTokens() != datacenter.numTokens()
-                    || !node.tokens().isEmpty()) {
+            boolean hasDefaultName = node.node().value().equals("n" + (numberedNodeCount + i + 1));
+            boolean hasDefaultRack = node.location().rack().equals(rack);
+            boolean hasDefaultTokens =
+                    node.numTokens() == datacenter.numTokens() && node.tokens().isEmpty();
+            if (!hasDefaultName || !hasDefaultRack || !hasDefaultTokens) {
                 return false;
             }
         }
         return !nodes.isEmpty();
     }
 
-    private static String node(RingSpec.Node node, RingSpec.Datacenter datacenter) {
+    private static String formatNode(RingSpec.Node node, RingSpec.Datacenter datacenter) {
         var parts = new ArrayList<String>();
         parts.add("rack: " + YamlText.quoted(node.location().rack()));
         if (!node.tokens().isEmpty()) {
@@ -161,20 +163,20 @@ public final class ScenarioWriter {
         return "{ " + String.join(", ", parts) + " }";
     }
 
-    private void keyspaces() {
+    private void writeKeyspaces() {
         var keyspaces = yaml.section("keyspaces");
         for (KeyspaceSpec keyspace : scenario.keyspaces()) {
             var keys = keyspaces.section(keyspace.name());
-            var options = new StringBuilder("{ class: " + keyspace.replication().className());
+            var replication = new StringJoiner(", ", "{ ", " }")
+                    .add("class: " + keyspace.replication().className());
             keyspace.replication()
                     .options()
-                    .forEach((option, value) -> options.append(", ")
-                            .append(YamlText.quoted(option))
-                            .append(": ")
-                            .append(PluginSyntax.value(value)));
-            keys.put("replication", options.append(" }").toString());
+                    .forEach((option, value) ->
+                            replication.add(YamlText.quoted(option) + ": " + PluginSyntax.value(value)));
+            keys.put("replication", replication.toString());
+
             var tables = keys.section("tables");
-            keyspace.tables().forEach(table -> table(table, tables));
+            keyspace.tables().forEach(table -> writeTable(table, tables));
             keyspace.rowTables()
                     .forEach(table -> tables.put(
                             table.name(),
@@ -182,7 +184,7 @@ public final class ScenarioWriter {
         }
     }
 
-    private static void table(KeyspaceSpec.Table table, BlockYaml tables) {
+    private static void writeTable(KeyspaceSpec.Table table, BlockYaml tables) {
         var traffic = table.traffic();
         if (table.equals(new KeyspaceSpec.Table(table.name(), table.dataPerNode(), new TreeMap<>()))) {
             tables.put(table.name(), "{ data_per_node: " + Units.formatSize(table.dataPerNode()) + " }");

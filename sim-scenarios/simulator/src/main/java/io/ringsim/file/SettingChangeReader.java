@@ -4,6 +4,7 @@ import io.ringsim.host.setting.Profile;
 import io.ringsim.host.setting.Setting;
 import io.ringsim.host.setting.SettingTable;
 import io.ringsim.host.setting.Tuning;
+import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.ScenarioSymbols;
 import io.ringsim.scenario.SettingChange;
 import io.ringsim.scenario.Step;
@@ -31,15 +32,11 @@ final class SettingChangeReader {
     }
 
     static Optional<SettingChange> read(
-            Keys step, List<Step> earlier, ScenarioSymbols symbols, Tuning configured, Profile profile) {
+            Keys step, List<Step> earlierSteps, ScenarioSymbols symbols, Tuning configuredTuning, Profile profile) {
         int errors = symbols.problems().errors().size();
-        boolean isCounted = step.has(NodeCount.KEY);
-        var target = step.has("node") ? step : step.with("node", "all");
-        var nodes = target.value("node")
-                .filter(any -> isCounted || !TimelineReader.is(target, "node", "all"))
-                .flatMap(value -> symbols.targets(value, "node"))
-                .map(group -> isCounted ? NodeCount.take(step, group, earlier, symbols) : group);
-        var values = readValues(step, configured, profile);
+        var nodes = readNodes(step, earlierSteps, symbols);
+        var values = readValues(step, configuredTuning, profile);
+
         for (var key : step.unread()) {
             if (ModelReader.SHAPE.keys().containsKey(key) && step.has(key)) {
                 symbols.problems().error(step.placeOf(key), key + " cannot be changed on a running node", REMEDY);
@@ -49,28 +46,42 @@ final class SettingChangeReader {
             step.error("retry", "a set step cannot be retried", "remove retry");
         }
         step.finish();
-        if (symbols.problems().errors().size() == errors && values.isEmpty()) {
-            symbols.problems().error(step.place(), "the step changes no setting", REMEDY);
+
+        if (symbols.problems().errors().size() > errors) {
+            return Optional.empty();
         }
-        return symbols.problems().errors().size() == errors
-                ? Optional.of(new SettingChange(nodes.orElse(List.of()), values))
-                : Optional.empty();
+        if (values.isEmpty()) {
+            symbols.problems().error(step.place(), "the step changes no setting", REMEDY);
+            return Optional.empty();
+        }
+        return Optional.of(new SettingChange(nodes, values));
     }
 
-    private static SortedMap<String, String> readValues(Keys step, Tuning configured, Profile profile) {
+    /** Returns the nodes to change. The list is empty for all nodes, and after an error. */
+    private static List<NodeId> readNodes(Keys step, List<Step> earlierSteps, ScenarioSymbols symbols) {
+        boolean isCounted = step.has(NodeCount.KEY);
+        var target = step.has("node") ? step : step.with("node", "all");
+        return target.value("node")
+                .filter(any -> isCounted || !TimelineReader.is(target, "node", "all"))
+                .flatMap(value -> symbols.targets(value, "node"))
+                .map(group -> isCounted ? NodeCount.take(step, group, earlierSteps, symbols) : group)
+                .orElse(List.of());
+    }
+
+    private static SortedMap<String, String> readValues(Keys step, Tuning configuredTuning, Profile profile) {
         var values = new TreeMap<String, String>();
         for (var setting : SettingTable.changeableAtRunTime()) {
             var key = setting.name();
             try {
-                step.read(key, text -> setting.text(setting.read(text, configured, profile)))
+                step.read(key, text -> setting.text(setting.read(text, configuredTuning, profile)))
                         .ifPresent(text -> values.put(key, text));
-            } catch (Setting.NoEffect unused) {
-                step.error(key, unused.description(key), unused.remedy());
+            } catch (Setting.NoEffect noEffect) {
+                step.error(key, noEffect.description(key), noEffect.remedy());
             }
         }
-        for (var entire : List.of(SettingTable.ENTIRE_THROUGHPUT, SettingTable.ENTIRE_INTER_DC_THROUGHPUT)) {
-            if (values.containsKey(entire.name()) && !configured.engine().streamEntireSSTables()) {
-                step.error(entire.name(), entire + " has no effect without stream_entire_sstables", "remove the key");
+        for (var limit : List.of(SettingTable.ENTIRE_THROUGHPUT, SettingTable.ENTIRE_INTER_DC_THROUGHPUT)) {
+            if (values.containsKey(limit.name()) && !configuredTuning.engine().streamEntireSSTables()) {
+                step.error(limit.name(), limit + " has no effect without stream_entire_sstables", "remove the key");
             }
         }
         return values;

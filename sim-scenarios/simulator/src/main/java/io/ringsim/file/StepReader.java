@@ -25,29 +25,33 @@ public final class StepReader {
      */
     public static List<Step.Action> read(String keys, Scenario scenario, List<RingSpec.Node> nodes) {
         var problems = new Problems();
-        var step = Yaml.read(Source.of("step", "{ at: 0s, " + keys + " }"), problems);
+        var parsedStep = Yaml.read(Source.of("step", "{ at: 0s, " + keys + " }"), problems);
         requireValid(keys, problems);
+        var step = parsedStep.orElseThrow();
+
         var symbols = new ScenarioSymbols(problems);
-        symbols.ring(withNodes(scenario.ring(), nodes));
-        symbols.membership(scenario.membership());
+        symbols.setRing(withNodes(scenario.ring(), nodes));
+        symbols.setMembership(scenario.membership());
         symbols.keyspaces(scenario.keyspaces(), scenario.profile());
         if (!scenario.workloads().isEmpty()) {
             symbols.clients(scenario.workloads());
         }
-        nodes.forEach(node -> symbols.addNode(node.node(), step.orElseThrow().place()));
-        symbols.model(scenario.model());
+        nodes.forEach(node -> symbols.addNode(node.node(), step.place()));
+        symbols.setModel(scenario.model());
+
         var reader = new TimelineReader(symbols, new RingReader(symbols, scenario.profile(), false));
-        var items = List.of(step.orElseThrow());
-        Keys.of(items.get(0), "step", problems)
-                .ifPresent(item -> item.present(List.of("name", "repeat", "if_present"))
-                        .forEach(key -> item.error(
-                                key,
-                                key + " is available only in a timeline",
-                                "use a variable, a loop or a condition in the test")));
-        var steps = reader.read(items);
-        reader.checkNeeds(scenario.membership(), true);
+        Keys.of(step, "step", problems).ifPresent(StepReader::rejectTimelineKeys);
+        var steps = reader.read(List.of(step));
+        reader.checks().checkNeeds(scenario.membership(), true);
         requireValid(keys, problems);
         return steps.stream().map(Step::action).toList();
+    }
+
+    private static void rejectTimelineKeys(Keys step) {
+        for (var key : step.present(List.of("name", "repeat", "if_present"))) {
+            step.error(
+                    key, key + " is available only in a timeline", "use a variable, a loop or a condition in the test");
+        }
     }
 
     private static RingSpec withNodes(RingSpec ring, List<RingSpec.Node> nodes) {

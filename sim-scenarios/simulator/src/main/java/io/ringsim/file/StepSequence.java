@@ -31,6 +31,7 @@ import java.util.stream.Stream;
  */
 final class StepSequence {
     private static final int ENTRIES_MAX = 10_000;
+    private static final List<String> TRIGGER_KEYS = List.of("at", "when", "after", "with");
 
     static final String WAIT_FOR_RING = "wait_for_ring";
 
@@ -66,7 +67,10 @@ final class StepSequence {
 
     private final Problems problems;
     private final List<Step> steps = new ArrayList<>();
+
+    /** The item from which each of the {@link #steps} was expanded. */
     private final List<Keys> sources = new ArrayList<>();
+
     private final SortedSet<String> names = new TreeSet<>();
     private final int errorsBefore;
 
@@ -95,23 +99,26 @@ final class StepSequence {
 
     /** Appends the entries of an item. The condition and the actions are empty if they are invalid. */
     void add(Keys item, Optional<Condition> guard, Optional<Actions> actions) {
-        var start = start(item, guard);
-        var name = item.read("name", StepSequence::name);
+        var start = readStart(item, guard);
+        var name = item.read("name", StepSequence::parseName);
         name.ifPresent(text -> Names.STEP.check(text, item.placeOfValue("name"), problems));
         int repeat =
                 item.read("repeat", text -> Units.count(text, 1, ENTRIES_MAX)).orElse(1);
         if (start.isEmpty() || actions.isEmpty()) {
             return;
         }
+
+        // For a plug-in, a shared key without effect is one of its options.
         var batches = actions.get().batches();
-        boolean hasOptions = batches.get(0).get(0) instanceof CustomFault;
-        if (!hasOptions) {
+        boolean isPlugin = batches.get(0).get(0) instanceof CustomFault;
+        if (!isPlugin) {
             rejectIdleKeys(item, actions.get());
         }
-        var timing = hasOptions && !item.has("repeat") ? item.without(List.of("every", "gap")) : item;
-        var every = timing.read("every", StepSequence::positive);
-        var next =
+        var timing = isPlugin && !item.has("repeat") ? item.without(List.of("every", "gap")) : item;
+        var every = timing.read("every", StepSequence::parsePositiveTime);
+        var afterPrevious =
                 new Step.After(Step.PREVIOUS, timing.read("gap", Units::time).orElse(Duration.ZERO), Optional.empty());
+
         long count = repeat * batches.stream().mapToLong(List::size).sum();
         if (count > 1 && steps.size() + count > ENTRIES_MAX) {
             item.error(
@@ -121,12 +128,13 @@ final class StepSequence {
             return;
         }
         if (count > 1 && name.isEmpty()) {
-            name = Optional.of(unique(actions.get().label()));
+            name = Optional.of(claimUniqueName(actions.get().label()));
         }
+
         int first = steps.size();
         for (int round = 0; round < repeat; round++) {
-            Step.Start trigger = round == 0 ? start.get() : startOfRepetition(round, name, every, next);
-            addRound(item, actions.get(), name, trigger, next);
+            Step.Start trigger = round == 0 ? start.get() : startOfRepetition(round, name, every, afterPrevious);
+            addRound(item, actions.get(), name, trigger, afterPrevious);
         }
         if (!item.bool(WAIT_FOR_RING).orElse(true)) {
             skipRingWaits(item, steps.subList(first, steps.size()));
@@ -134,14 +142,15 @@ final class StepSequence {
     }
 
     private static Step.Start startOfRepetition(
-            int round, Optional<String> name, Optional<Duration> every, Step.Start next) {
+            int round, Optional<String> name, Optional<Duration> every, Step.Start afterPrevious) {
         return every.isEmpty()
-                ? next
+                ? afterPrevious
                 : new Step.With(name.orElseThrow(), every.get().multipliedBy(round), Optional.empty());
     }
 
     /** Appends one repetition of an item. The actions of a batch start together. */
-    private void addRound(Keys item, Actions actions, Optional<String> name, Step.Start start, Step.Start next) {
+    private void addRound(
+            Keys item, Actions actions, Optional<String> name, Step.Start start, Step.Start afterPrevious) {
         var trigger = start;
         for (int batch = 0; batch < actions.batches().size(); batch++) {
             var gap = actions.gaps().get(batch);
@@ -151,7 +160,7 @@ final class StepSequence {
                 sources.add(item);
                 trigger = new Step.With(Step.PREVIOUS, Duration.ZERO, Optional.empty());
             }
-            trigger = next;
+            trigger = afterPrevious;
         }
     }
 
@@ -174,13 +183,7 @@ final class StepSequence {
         if (item.has("every") && !item.has("repeat")) {
             item.error("every", "every needs repeat", "use repeat: 3");
         }
-        boolean isSequence = actions.batches().size() - actions.gaps().size() > 1
-                || TimelineReader.is(item, "do", TimelineReader.ROLLING_RESTART)
-                || (item.peek(NodeCount.KEY).isPresent()
-                        && actions.batches().get(0).size() == 1
-                        && actions.batches().get(0).get(0) instanceof OperatorAction)
-                || (item.has("repeat") && !item.has("every"));
-        if (item.has("gap") && !isSequence) {
+        if (!hasConsecutiveActions(item, actions) && item.has("gap")) {
             item.error(
                     "gap",
                     "the step has no consecutive actions to leave a gap between",
@@ -188,7 +191,21 @@ final class StepSequence {
         }
     }
 
-    private static Duration positive(String text) {
+    /** A rolling restart or a counted operation is a sequence even if it has a single node. */
+    private static boolean hasConsecutiveActions(Keys item, Actions actions) {
+        boolean hasSeveralBatches = actions.batches().size() - actions.gaps().size() > 1;
+        if (hasSeveralBatches || TimelineReader.is(item, "do", TimelineReader.ROLLING_RESTART)) {
+            return true;
+        }
+        var firstBatch = actions.batches().get(0);
+        boolean isSingleOperation = firstBatch.size() == 1 && firstBatch.get(0) instanceof OperatorAction;
+        if (isSingleOperation && item.peek(NodeCount.KEY).isPresent()) {
+            return true;
+        }
+        return item.has("repeat") && !item.has("every");
+    }
+
+    private static Duration parsePositiveTime(String text) {
         var time = Units.time(text);
         if (time.toMillis() == 0) {
             throw new MalformedTextException(text + " is too short", "use at least 1ms");
@@ -196,7 +213,7 @@ final class StepSequence {
         return time;
     }
 
-    private String unique(String label) {
+    private String claimUniqueName(String label) {
         var name = label;
         for (int number = 2; !names.add(name); number++) {
             name = label + " (" + number + ")";
@@ -204,27 +221,25 @@ final class StepSequence {
         return name;
     }
 
-    private static String name(String text) {
+    private static String parseName(String text) {
         if (text.equals(Step.PREVIOUS)) {
             throw new MalformedTextException("'previous' is reserved for the preceding step", "choose another name");
         }
         return text;
     }
 
-    private Optional<Step.Start> start(Keys item, Optional<Condition> guard) {
-        var kinds = item.present(item.has("at") ? List.of("at", "when", "after", "with") : List.of("after", "with"));
-        if (kinds.isEmpty()
-                && !item.has("when")
-                && !isValid()
-                && item.misspelled(List.of("at", "when", "after", "with")).isPresent()) {
+    private Optional<Step.Start> readStart(Keys item, Optional<Condition> guard) {
+        var triggerKeys = item.present(item.has("at") ? TRIGGER_KEYS : List.of("after", "with"));
+        boolean lacksTrigger = triggerKeys.isEmpty() && !item.has("when");
+        if (lacksTrigger && !isValid() && item.misspelled(TRIGGER_KEYS).isPresent()) {
             return Optional.empty(); // reported as an unknown key
         }
-        if (kinds.size() > 1 || (kinds.isEmpty() && !item.has("when"))) {
+        if (lacksTrigger || triggerKeys.size() > 1) {
             problems.error(
                     item.place(),
-                    kinds.isEmpty()
+                    triggerKeys.isEmpty()
                             ? "the step has neither at nor when nor after"
-                            : "the step has both " + kinds.get(0) + " and " + kinds.get(1),
+                            : "the step has both " + triggerKeys.get(0) + " and " + triggerKeys.get(1),
                     "use at: 10s or when: \"n7 is NORMAL\" or after: previous");
             return Optional.empty();
         }
@@ -232,10 +247,10 @@ final class StepSequence {
             return item.read("at", Units::time).map(Step.At::new);
         }
         var wait = item.read("wait", Units::time).orElse(Duration.ZERO);
-        if (kinds.isEmpty()) {
+        if (triggerKeys.isEmpty()) {
             return guard.map(condition -> new Step.When(condition, wait));
         }
-        return item.text(kinds.get(0))
+        return item.text(triggerKeys.get(0))
                 .map(other ->
                         item.has("after") ? new Step.After(other, wait, guard) : new Step.With(other, wait, guard));
     }
@@ -266,7 +281,8 @@ final class StepSequence {
         var step = steps.get(index);
         var item = sources.get(index);
         var parts = order.partsOf(index);
-        if (index >= parts.to() || (index > parts.from() && !(step.start() instanceof Step.Relative))) {
+        boolean startsIndependently = index > parts.from() && !(step.start() instanceof Step.Relative);
+        if (index >= parts.to() || startsIndependently) {
             item.error(
                     "name",
                     "a step named " + step.label() + " is already defined in "

@@ -15,6 +15,7 @@ import io.ringsim.yaml.Yaml;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -42,23 +43,23 @@ final class TableFileKeys {
     private static final List<ShapeKey> SHAPE = List.of(
             new ShapeKey(
                     "compaction",
-                    (shape, text) -> shape.withCompaction(compaction(text)),
+                    (shape, text) -> shape.withCompaction(parseCompaction(text)),
                     shape -> shape.compaction().toString()),
-            size(MAX_SIZE, TableShape::withMaxSSTableBytes, TableShape::maxSSTableBytes),
-            size(SHARD_SIZE, TableShape::withShardBytes, TableShape::shardBytes),
-            size("min_sstable_size", TableShape::withMinSSTableBytes, TableShape::minSSTableBytes),
+            sizeKey(MAX_SIZE, TableShape::withMaxSSTableBytes, TableShape::maxSSTableBytes),
+            sizeKey(SHARD_SIZE, TableShape::withShardBytes, TableShape::shardBytes),
+            sizeKey("min_sstable_size", TableShape::withMinSSTableBytes, TableShape::minSSTableBytes),
             new ShapeKey(
                     "compression_ratio",
-                    (shape, text) -> shape.withCompressionRatio(ratio(text)),
+                    (shape, text) -> shape.withCompressionRatio(parseRatio(text)),
                     shape -> Double.toString(shape.compressionRatio())),
-            size("partition", TableShape::withPartitionBytes, TableShape::partitionBytes),
+            sizeKey("partition", TableShape::withPartitionBytes, TableShape::partitionBytes),
             new ShapeKey(
                     "rows_per_partition",
                     (shape, text) -> shape.withRowsPerPartition(Units.count(text, 1, Integer.MAX_VALUE)),
                     shape -> Integer.toString(shape.rowsPerPartition())),
-            time("ttl", TableShape::withTtl, TableShape::ttl),
-            time("per_rewritten_mib", TableShape::withPerRewrittenMebibyte, TableShape::perRewrittenMebibyte),
-            size("repair_session_space", TableShape::withRepairSessionBytes, TableShape::repairSessionBytes));
+            timeKey("ttl", TableShape::withTtl, TableShape::ttl),
+            timeKey("per_rewritten_mib", TableShape::withPerRewrittenMebibyte, TableShape::perRewrittenMebibyte),
+            sizeKey("repair_session_space", TableShape::withRepairSessionBytes, TableShape::repairSessionBytes));
 
     private final Keys keys;
     private final ScenarioSymbols symbols;
@@ -74,13 +75,13 @@ final class TableFileKeys {
                 .toList();
     }
 
-    private static ShapeKey size(
+    private static ShapeKey sizeKey(
             String name, BiFunction<TableShape, Long, TableShape> with, Function<TableShape, Long> get) {
         return new ShapeKey(
                 name, (shape, text) -> with.apply(shape, positiveSize(text)), get.andThen(Units::formatSize));
     }
 
-    private static ShapeKey time(
+    private static ShapeKey timeKey(
             String name, BiFunction<TableShape, Duration, TableShape> with, Function<TableShape, Duration> get) {
         return new ShapeKey(
                 name, (shape, text) -> with.apply(shape, Units.time(text)), get.andThen(Units::formatDuration));
@@ -90,13 +91,13 @@ final class TableFileKeys {
         return Units.size(text, 1, 1L << 50);
     }
 
-    private static Compaction compaction(String text) {
+    private static Compaction parseCompaction(String text) {
         return Compaction.named(text)
                 .orElseThrow(() -> new MalformedTextException(
                         "'" + text + "' is not a known compaction strategy", "use STCS, TWCS, LCS or UCS"));
     }
 
-    private static double ratio(String text) {
+    private static double parseRatio(String text) {
         double ratio = Units.fraction(text);
         if (ratio == 0) {
             throw new MalformedTextException("the ratio must be above 0", "use 1 for a table without compression");
@@ -108,31 +109,39 @@ final class TableFileKeys {
     KeyspaceSpec.Table read(KeyspaceSpec.Table table) {
         var shape = TableShape.DEFAULTS;
         for (var key : SHAPE) {
-            var before = shape;
-            shape = keys.read(key.name, text -> key.read.apply(before, text)).orElse(before);
+            var previousShape = shape;
+            shape = keys.read(key.name, text -> key.read.apply(previousShape, text))
+                    .orElse(previousShape);
         }
         boolean hasCount = keys.peek(SSTABLES).orElse(null) instanceof Yaml.Scalar;
         if (hasCount) {
             shape = shape.withSstables(keys.read(SSTABLES, text -> Units.count(text, 1, SSTABLES_MAX))
                     .orElse(0));
         }
-        var shaped = table.withShape(shape);
-        var files = files(keys, hasCount, InitialFiles.UNKNOWN, shaped, table.dataPerNode());
-        var ofNodes = new TreeMap<NodeId, InitialFiles>();
-        keys.map(NODES)
-                .ifPresent(nodes -> nodes.forEach((name, value) -> {
-                    var node = symbols.node(new Yaml.Scalar(nodes.placeOf(name), name, false, false, false), "node");
-                    var ofNode = Keys.of(value, nodes.path() + "." + name, symbols.problems());
-                    if (node.isPresent() && ofNode.isPresent()) {
-                        ofNodes.put(node.get(), files(ofNode.get(), false, files, shaped, table.dataOn(node.get())));
-                        ofNode.get().finish();
-                    }
-                }));
-        check(shaped);
-        return shaped.withFiles(files).withFilesOfNodes(ofNodes);
+
+        var shapedTable = table.withShape(shape);
+        var files = readFiles(keys, hasCount, InitialFiles.UNKNOWN, shapedTable, table.dataPerNode());
+        var filesByNode = new TreeMap<NodeId, InitialFiles>();
+        keys.map(NODES).ifPresent(nodes -> filesByNode.putAll(readNodeFiles(nodes, files, shapedTable)));
+        checkShape(shapedTable);
+        return shapedTable.withFiles(files).withFilesOfNodes(filesByNode);
     }
 
-    private InitialFiles files(
+    private Map<NodeId, InitialFiles> readNodeFiles(Keys nodes, InitialFiles inherited, KeyspaceSpec.Table table) {
+        var filesByNode = new TreeMap<NodeId, InitialFiles>();
+        nodes.forEach((name, value) -> {
+            var node = symbols.node(new Yaml.Scalar(nodes.placeOf(name), name, false, false, false), "node");
+            var nodeKeys = Keys.of(value, nodes.path() + "." + name, symbols.problems());
+            if (node.isPresent() && nodeKeys.isPresent()) {
+                filesByNode.put(
+                        node.get(), readFiles(nodeKeys.get(), false, inherited, table, table.dataOn(node.get())));
+                nodeKeys.get().finish();
+            }
+        });
+        return filesByNode;
+    }
+
+    private InitialFiles readFiles(
             Keys source, boolean hasCount, InitialFiles inherited, KeyspaceSpec.Table table, long load) {
         var sizes = new ArrayList<Long>();
         for (var item : hasCount ? List.<Yaml>of() : source.list(SSTABLES)) {
@@ -143,14 +152,16 @@ final class TableFileKeys {
                 sizes.isEmpty() ? inherited.sstables() : sizes,
                 source.read(LINKS, Units::size).orElse(inherited.snapshotLinks()),
                 source.read(SPACE, Units::size).orElse(inherited.snapshotSpace()));
+
         var compaction = table.shape().compaction();
         double listedShare = (double) files.sstableBytes() / load;
+        boolean contradictsLoad = load > 0 && (listedShare < LISTED_SHARE_MIN || listedShare > LISTED_SHARE_MAX);
         if (compaction.isSharded() && source.has(SSTABLES)) {
             source.error(
                     SSTABLES,
                     "sstables has no effect with " + compaction + ", where the size determines the number of SSTables",
                     "remove the key");
-        } else if (!sizes.isEmpty() && load > 0 && (listedShare < LISTED_SHARE_MIN || listedShare > LISTED_SHARE_MAX)) {
+        } else if (!sizes.isEmpty() && contradictsLoad) {
             source.error(
                     SSTABLES,
                     "the SSTables add up to " + Amounts.bytes(files.sstableBytes()) + ", but data_per_node is "
@@ -160,22 +171,21 @@ final class TableFileKeys {
         return files;
     }
 
-    private void check(KeyspaceSpec.Table table) {
+    private void checkShape(KeyspaceSpec.Table table) {
         var shape = table.shape();
         long load = table.exceptions().values().stream().reduce(table.dataPerNode(), Math::max);
-        var largest = MAX_SIZE + " is " + Amounts.bytes(shape.maxSSTableBytes());
+        var maxSizeClause = MAX_SIZE + " is " + Amounts.bytes(shape.maxSSTableBytes());
+        boolean limitsCountAndSize = shape.sstables() > 0 && shape.maxSSTableBytes() > 0;
         if (shape.maxSSTableBytes() > load) {
             keys.error(
                     MAX_SIZE,
-                    largest + ", but the table has only " + Amounts.bytes(load) + " on a node",
+                    maxSizeClause + ", but the table has only " + Amounts.bytes(load) + " on a node",
                     "correct one of them");
-        } else if (shape.sstables() > 0
-                && shape.maxSSTableBytes() > 0
-                && load / shape.sstables() > shape.maxSSTableBytes()) {
+        } else if (limitsCountAndSize && load / shape.sstables() > shape.maxSSTableBytes()) {
             keys.error(
                     SSTABLES,
                     Amounts.count(shape.sstables(), "SSTable") + " cannot hold " + Amounts.bytes(load) + " if "
-                            + largest,
+                            + maxSizeClause,
                     "correct one of them");
         }
         if (shape.shardBytes() > 0 && !shape.compaction().isSharded()) {
@@ -203,11 +213,11 @@ final class TableFileKeys {
             yaml.put(SSTABLES, Integer.toString(table.shape().sstables()));
         }
         write(table.files(), InitialFiles.UNKNOWN, yaml);
-        var different = new TreeMap<>(table.filesOfNodes());
-        different.values().removeIf(table.files()::equals);
-        if (!different.isEmpty()) {
+        var exceptions = new TreeMap<>(table.filesOfNodes());
+        exceptions.values().removeIf(table.files()::equals);
+        if (!exceptions.isEmpty()) {
             var nodes = yaml.section(NODES);
-            different.forEach((node, files) -> write(files, table.files(), nodes.section(node.value())));
+            exceptions.forEach((node, files) -> write(files, table.files(), nodes.section(node.value())));
         }
     }
 

@@ -47,15 +47,16 @@ final class ValueRange {
                 "the range " + text + " needs a step",
                 REMEDY);
         var parts = List.of(range.group(1), range.group(2), Objects.requireNonNullElse(range.group(3), "1"));
+
+        // With a common unit, the values keep that unit. Otherwise the parts are converted to base units.
         var amounts =
                 parts.stream().map(AMOUNT::matcher).filter(Matcher::matches).toList();
         var units = amounts.stream().map(amount -> amount.group(2)).distinct().toList();
         if (amounts.size() == parts.size() && units.size() == 1) {
-            return steps(
-                            text,
-                            amounts.stream()
-                                    .map(amount -> new BigDecimal(amount.group(1)))
-                                    .toList())
+            var numbers = amounts.stream()
+                    .map(amount -> new BigDecimal(amount.group(1)))
+                    .toList();
+            return steps(text, numbers)
                     .map(value -> value.stripTrailingZeros().toPlainString() + units.get(0))
                     .toList();
         }

@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param path the dotted path of the key
  */
 record VariedKey(String path, SourceSpan place, List<Yaml> values) {
-    private static final List<String> FIXED =
+    private static final List<String> FIXED_KEYS =
             List.of("ringsim", "name", "description", "seed", "seeds", "vary", "variants");
     private static final int MAX_LABEL = 48;
 
@@ -38,7 +38,7 @@ record VariedKey(String path, SourceSpan place, List<Yaml> values) {
     }
 
     static Optional<VariedKey> of(String path, SourceSpan place, Yaml list, Problems problems) {
-        if (FIXED.contains(path.split("\\.", -1)[0])) {
+        if (FIXED_KEYS.contains(path.split("\\.", -1)[0])) {
             problems.error(
                     place,
                     path + " cannot be varied",
@@ -55,8 +55,15 @@ record VariedKey(String path, SourceSpan place, List<Yaml> values) {
                     "use a dotted key and its values: vary: { model.ring_delay: [10s, 30s] } or --vary model.ring_delay=10s,30s");
             return Optional.empty();
         }
+
+        var values = expandRanges(path, rejoinCalls(items), problems);
+        reportDuplicates(path, values, problems);
+        return values.isEmpty() ? Optional.empty() : Optional.of(new VariedKey(path, place, values));
+    }
+
+    private static List<Yaml> expandRanges(String path, List<Yaml> items, Problems problems) {
         var values = new ArrayList<Yaml>();
-        for (Yaml item : rejoined(items)) {
+        for (Yaml item : items) {
             if (isRange(item)) {
                 Keys.read(item, path, ValueRange::expand, problems)
                         .orElse(List.of())
@@ -65,14 +72,17 @@ record VariedKey(String path, SourceSpan place, List<Yaml> values) {
                 values.add(item);
             }
         }
-        var seen = new HashSet<String>();
+        return values;
+    }
+
+    private static void reportDuplicates(String path, List<Yaml> values, Problems problems) {
+        var distinctTexts = new HashSet<String>();
         for (Yaml value : values) {
-            if (!seen.add(value.inline())) {
+            if (!distinctTexts.add(value.inline())) {
                 problems.error(
                         value.place(), path + " has the value " + value.inline() + " twice", "remove one of them");
             }
         }
-        return Optional.of(new VariedKey(path, place, values)).filter(any -> !values.isEmpty());
     }
 
     private static List<Yaml> itemsOf(Yaml list) {
@@ -87,15 +97,17 @@ record VariedKey(String path, SourceSpan place, List<Yaml> values) {
     }
 
     /** Rejoins values such as {@code f(a=1, b=2)}, which YAML splits at the comma. */
-    private static List<Yaml> rejoined(List<Yaml> items) {
+    private static List<Yaml> rejoinCalls(List<Yaml> items) {
         var values = new ArrayList<Yaml>();
         for (Yaml item : items) {
             int last = values.size() - 1;
-            if (last >= 0
-                    && values.get(last) instanceof Yaml.Scalar open
-                    && open.text().lastIndexOf('(') > open.text().lastIndexOf(')')
+            Yaml lastValue = values.isEmpty() ? null : values.get(last);
+            if (lastValue instanceof Yaml.Scalar previous
+                    && hasOpenParenthesis(previous)
                     && item instanceof Yaml.Scalar rest) {
-                values.set(last, new Yaml.Scalar(open.place(), open.text() + ", " + rest.text(), false, false, false));
+                values.set(
+                        last,
+                        new Yaml.Scalar(previous.place(), previous.text() + ", " + rest.text(), false, false, false));
             } else {
                 values.add(item);
             }
@@ -103,15 +115,23 @@ record VariedKey(String path, SourceSpan place, List<Yaml> values) {
         return values;
     }
 
+    private static boolean hasOpenParenthesis(Yaml.Scalar value) {
+        return value.text().lastIndexOf('(') > value.text().lastIndexOf(')');
+    }
+
     /** Returns a short and unique label for one of the values. A long value is numbered if it has no such description. */
     String label(Yaml value) {
-        String brief = brief(value);
-        long uses = values.stream().filter(other -> brief(other).equals(brief)).count();
-        return uses == 1 && !brief.isEmpty() ? brief : (brief + " #" + (values.indexOf(value) + 1)).strip();
+        String shortLabel = shortLabel(value);
+        long uses = values.stream()
+                .filter(other -> shortLabel(other).equals(shortLabel))
+                .count();
+        return uses == 1 && !shortLabel.isEmpty()
+                ? shortLabel
+                : (shortLabel + " #" + (values.indexOf(value) + 1)).strip();
     }
 
     /** Returns a value as YAML, or the actions of a list of steps, or an empty string if those are too long. */
-    private static String brief(Yaml value) {
+    private static String shortLabel(Yaml value) {
         var actions = new LinkedHashSet<String>();
         for (Yaml item : value instanceof Yaml.Sequence list ? list.items() : List.<Yaml>of()) {
             if (item instanceof Yaml.Mapping step) {

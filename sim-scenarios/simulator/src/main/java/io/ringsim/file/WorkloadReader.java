@@ -51,7 +51,8 @@ final class WorkloadReader {
     private static final int MAX_CLIENTS = 10_000;
     private static final int MAX_RETRIES = 100;
     private static final int MAX_KEYS = 1_000_000;
-    private static final int MAX_VALUE = 256 << 10;
+    private static final int MAX_VALUE_BYTES = 256 << 10;
+    private static final double SHARE_TOLERANCE = 1e-6;
 
     private static final Workload DEFAULTS = Workload.on(new TableId("none", "none"));
 
@@ -137,7 +138,7 @@ final class WorkloadReader {
                 "consistency", consistency(), written -> new Levels(written.writeLevels(), written.readLevels())));
         var timeout = form.add(field("timeout", TIMEOUT, Workload::timeout));
         var policy = form.add(policy().from(Workload::policy));
-        var ties = form.addIf(
+        var equalTimestamps = form.addIf(
                 workload -> workload.generator().isEmpty(),
                 field("equal_timestamps", KeyType.SHARE, Workload::equalTimestamps));
         var skew = form.add(field("clock_skew", SKEW, Workload::clockSkew));
@@ -146,40 +147,42 @@ final class WorkloadReader {
                 form.add(FormKey.optional("for", KeyType.TIME).from(workload -> Optional.of(workload.duration())));
         var requests = form.add(
                 FormKey.optional("requests", REQUESTS, Workload.UNLIMITED).from(Workload::requests));
-        var arrivals = form.addIf(WorkloadReader::canArrive, field("arrivals", ARRIVALS, Workload::arrivals));
+        var arrivals = form.addIf(WorkloadReader::supportsArrivals, field("arrivals", ARRIVALS, Workload::arrivals));
         var transport = form.add(
                 FormKey.optional("transport", TRANSPORT, Transport.DIRECT).from(Workload::transport));
-        var home = form.add(FormKey.optional("dc", DATACENTER).from(Workload::datacenter));
+        var datacenter = form.add(FormKey.optional("dc", DATACENTER).from(Workload::datacenter));
+
+        // The keys are written in the order above, and their errors are reported in the order below.
         return form.build((keys, symbols) -> {
             var target = table.get(keys, symbols);
             var pace = rate.get(keys, symbols);
-            var chosen = levels.get(keys, symbols);
-            var read = new Workload(
+            var chosenLevels = levels.get(keys, symbols);
+            var workload = new Workload(
                     target.orElse(DEFAULTS.table()),
                     clients.get(keys, symbols),
                     pace,
                     mix.get(keys, symbols),
                     choice.get(keys, symbols),
-                    chosen.write,
-                    chosen.read,
+                    chosenLevels.write,
+                    chosenLevels.read,
                     timeout.get(keys, symbols),
                     policy.get(keys, symbols),
-                    ties.get(keys, symbols),
+                    equalTimestamps.get(keys, symbols),
                     skew.get(keys, symbols),
                     value.get(keys, symbols),
                     duration.get(keys, symbols).orElse(Collections.max(List.of(DEFAULTS.duration(), pace.length()))),
                     requests.get(keys, symbols),
                     generator.get(keys, symbols),
                     DEFAULTS.name(),
-                    home.get(keys, symbols),
+                    datacenter.get(keys, symbols),
                     arrivals.get(keys, symbols),
                     DEFAULTS.transport());
-            if (keys.has("arrivals") && !canArrive(read)) {
+            if (keys.has("arrivals") && !supportsArrivals(workload)) {
                 keys.error(
                         "arrivals", "an open loop needs a finite rate", "use a rate such as 20/s, or arrivals: closed");
             }
-            var carried = withTransport(read, transport.get(keys, symbols), keys, symbols);
-            return target.map(any -> carried);
+            var result = withTransport(workload, transport.get(keys, symbols), keys, symbols);
+            return target.map(any -> result);
         });
     }
 
@@ -187,7 +190,7 @@ final class WorkloadReader {
         return FormKey.inherited(name, type, DEFAULTS, getter);
     }
 
-    private static boolean canArrive(Workload workload) {
+    private static boolean supportsArrivals(Workload workload) {
         return workload.rate().peak() > 0 || workload.arrivals() == Arrivals.CLOSED;
     }
 
@@ -198,11 +201,11 @@ final class WorkloadReader {
                 WorkloadReader::coordinators,
                 list -> list.stream().map(KeyType.NODE::format).toList().toString());
         return Form.of(
-                (routing, coordinators, retries, again) -> new ClientPolicy(
+                (routing, coordinators, retries, applicationRetries) -> new ClientPolicy(
                         routing.orElse(coordinators.isEmpty() ? base.routing() : Routing.RANDOM),
                         coordinators,
                         retries,
-                        again),
+                        applicationRetries),
                 FormKey.optional("routing", words("routing", Routing.values()))
                         .from(policy -> Optional.of(policy.routing())),
                 FormKey.optional("coordinators", nodes, List.of()).from(ClientPolicy::coordinators),
@@ -216,7 +219,7 @@ final class WorkloadReader {
                 && list.items().isEmpty()) {
             keys.error(key, "the node list is empty", "use coordinators: [n1, n2], or remove the key");
         }
-        var home = DATACENTER.reader().read(keys, "dc", symbols);
+        var datacenter = DATACENTER.reader().read(keys, "dc", symbols);
         var nodes = new ArrayList<NodeId>();
         for (var item : keys.list(key)) {
             Keys.read(item, key, NodeId::new, symbols.problems()).ifPresent(node -> {
@@ -224,17 +227,17 @@ final class WorkloadReader {
                     symbols.problems().error(item.place(), node + " is listed twice", "list each node once");
                 }
                 nodes.add(node);
-                symbols.checkLater(() -> checkCoordinator(item, home, symbols));
+                symbols.checkLater(() -> checkCoordinator(item, datacenter, symbols));
             });
         }
         return Optional.of(nodes);
     }
 
-    private static void checkCoordinator(Yaml name, Optional<String> home, ScenarioSymbols symbols) {
-        var actual =
+    private static void checkCoordinator(Yaml name, Optional<String> datacenter, ScenarioSymbols symbols) {
+        var nodeDatacenter =
                 symbols.node(name, "coordinators").map(symbols.locations()::get).map(Location::datacenter);
-        if (home.isPresent() && actual.isPresent() && !actual.equals(home)) {
-            var problem = "this node is not in the workload's datacenter " + home.get();
+        if (datacenter.isPresent() && nodeDatacenter.isPresent() && !nodeDatacenter.equals(datacenter)) {
+            var problem = "this node is not in the workload's datacenter " + datacenter.get();
             symbols.problems().error(name.place(), problem, "remove it from the list");
         }
     }
@@ -304,7 +307,7 @@ final class WorkloadReader {
             double written = writes.get(keys, symbols)
                     .orElse(read.map(share -> 1 - share - deleted).orElse(0.0));
             double totalShare = written + deleted + read.orElse(1 - written - deleted);
-            boolean isValid = written >= 0 && written + deleted <= 1 && Math.abs(totalShare - 1) <= 1e-6;
+            boolean isValid = written >= 0 && written + deleted <= 1 && Math.abs(totalShare - 1) <= SHARE_TOLERANCE;
             if (!isValid) {
                 keys.error(
                         "writes, reads and deletes do not add up to 100%",
@@ -339,21 +342,21 @@ final class WorkloadReader {
 
     /** Returns the type of the levels of all requests, or of a mapping with those of writes and reads. */
     private static KeyType<Levels> consistency() {
-        var ofReads = levels(false);
-        var apart = KeyType.mapping(Form.of(
+        var readLevels = levels(false);
+        var separateLevels = KeyType.mapping(Form.of(
                 Levels::new,
                 FormKey.withDefault("write", levels(true), DEFAULTS.writeLevels())
                         .from(Levels::write),
-                FormKey.withDefault("read", ofReads, DEFAULTS.readLevels()).from(Levels::read)));
-        return ofReads.map(both -> new Levels(both, both), Levels::read).or(apart);
+                FormKey.withDefault("read", readLevels, DEFAULTS.readLevels()).from(Levels::read)));
+        return readLevels.map(both -> new Levels(both, both), Levels::read).or(separateLevels);
     }
 
     private static KeyType<List<ConsistencyLevel>> levels(boolean allowsAny) {
-        var possible = Stream.of(ConsistencyLevel.values())
+        var allowedLevels = Stream.of(ConsistencyLevel.values())
                 .filter(level -> !level.isSerial() && (allowsAny || level != ConsistencyLevel.ANY))
                 .toList();
-        var names = possible.stream().map(Enum::name).toList();
-        var parser = KeyType.choice("consistency level", possible, Enum::name);
+        var names = allowedLevels.stream().map(Enum::name).toList();
+        var parser = KeyType.choice("consistency level", allowedLevels, Enum::name);
         KeyType.Reader<List<ConsistencyLevel>> reader = (keys, key, symbols) -> {
             var levels = keys.list(key).stream()
                     .flatMap(item -> Keys.read(item, key, parser, symbols.problems()).stream())
@@ -383,7 +386,7 @@ final class WorkloadReader {
 
     private static long valueBytes(String text) {
         long bytes = Units.size(text);
-        if (bytes < Workload.VALUE_BYTES_MIN || bytes > MAX_VALUE) {
+        if (bytes < Workload.VALUE_BYTES_MIN || bytes > MAX_VALUE_BYTES) {
             throw new MalformedTextException("'" + text + "' is out of range", "use a size from 8B to 256KiB");
         }
         return bytes;

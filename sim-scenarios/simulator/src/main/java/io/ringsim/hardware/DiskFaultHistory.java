@@ -42,15 +42,15 @@ public final class DiskFaultHistory {
 
     /** Records a fault whose end is known. A negative age lies in the future. */
     public void add(Cause cause, Duration fromAge, Duration untilAge) {
-        intervals.add(new Interval(cause, at(fromAge), at(untilAge)));
+        intervals.add(new Interval(cause, nanosAt(fromAge), nanosAt(untilAge)));
     }
 
     /** Returns whether the disk was full at some time between the two ages. */
     public boolean wasFull(Duration fromAge, Duration untilAge) {
         return intervals.stream()
                 .anyMatch(interval -> interval.cause() == Cause.FULL
-                        && interval.from() <= at(untilAge)
-                        && interval.until() >= at(fromAge));
+                        && interval.from() <= nanosAt(untilAge)
+                        && interval.until() >= nanosAt(fromAge));
     }
 
     /**
@@ -59,7 +59,7 @@ public final class DiskFaultHistory {
      * @param syncTime the time within which a disk without faults syncs a write
      */
     public Duration oldestUnsynced(Duration syncTime) {
-        long oldest = at(syncTime);
+        long oldest = nanosAt(syncTime);
         var newestFirst = intervals.stream()
                 .sorted(Comparator.comparingLong(Interval::until).reversed())
                 .toList();
@@ -71,7 +71,7 @@ public final class DiskFaultHistory {
         return Duration.ofNanos(clock.nanos() - oldest);
     }
 
-    private long at(Duration age) {
+    private long nanosAt(Duration age) {
         return clock.nanos() - age.toNanos();
     }
 }

@@ -35,7 +35,7 @@ public final class NodeCpu {
     private final Clock clock;
     private final Randomness random;
     private final ResourceQueue queue;
-    private BusyTime busy = new BusyTime();
+    private BusyTime busyTime = new BusyTime();
     private double syncProbability;
     private long syncNanos;
     private double sstablesPerRead = 1;
@@ -76,7 +76,7 @@ public final class NodeCpu {
 
     /** Returns the time since the process started during which a command was waiting for the CPU or using it. */
     public long busyNanos() {
-        return busy.totalAt(clock.nanos());
+        return busyTime.totalAt(clock.nanos());
     }
 
     /** Makes writes wait for the running fsync of background writes, as under batch commit log sync. */
@@ -98,13 +98,14 @@ public final class NodeCpu {
     /** Returns the store of a new process, behind this CPU. Reports each command before the store receives it. */
     public Behavior<Command> running(Behavior<Command> store, Consumer<Command> observer) {
         queue.clear(clock.nanos());
-        busy = new BusyTime();
+        busyTime = new BusyTime();
         return Behaviors.intercept(() -> new Admission(observer), store);
     }
 
+    /** Delays each command until the CPU has served it. */
     private final class Admission extends BehaviorInterceptor<Command, Command> {
         /** For each stream, the time at which its thread has processed the previous chunk. */
-        private final Map<Object, Long> streams = new HashMap<>();
+        private final Map<Object, Long> streamThreadFreeAt = new HashMap<>();
 
         private final Consumer<Command> observer;
 
@@ -121,23 +122,24 @@ public final class NodeCpu {
             }
             observer.accept(command);
             long now = clock.nanos();
-            long readyAt = readyAt(command, now);
+            long readyAt = admit(command, now);
             if (readyAt <= now) {
                 return store.apply(context, command);
             }
-            busy.add(now, readyAt);
-            context.asJava()
-                    .scheduleOnce(
-                            Duration.ofNanos(readyAt - now), context.asJava().getSelf(), new Ready(command));
+
+            busyTime.add(now, readyAt);
+            var actor = context.asJava();
+            actor.scheduleOnce(Duration.ofNanos(readyAt - now), actor.getSelf(), new Ready(command));
             return Behaviors.same();
         }
 
-        private long readyAt(Command command, long now) {
+        /** Queues the CPU work of a command, and returns the time at which the store may receive the command. */
+        private long admit(Command command, long now) {
             if (command instanceof StreamStore.Read read && !read.isPaced()) {
-                return chunk(read.selection(), costs.cpuNanos(read.length()), 1, now);
+                return admitChunk(read.selection(), costs.cpuNanos(read.length()), 1, now);
             } else if (command instanceof StreamStore.Write write && !write.isPaced()) {
                 var stream = streamCosts.apply(write.id());
-                return chunk(
+                return admitChunk(
                         write.id(),
                         costs.receiveNanos(write.length(), write.isEntire(), stream.rewriteCost()),
                         stream.threads(),
@@ -152,10 +154,10 @@ public final class NodeCpu {
         }
 
         /** A stream's CPU work overlaps its I/O, so a chunk waits only for the chunk before it. */
-        private long chunk(Object stream, long cost, double threads, long now) {
-            long begin = Math.max(now, streams.getOrDefault(stream, now));
+        private long admitChunk(Object stream, long cost, double threads, long now) {
+            long begin = Math.max(now, streamThreadFreeAt.getOrDefault(stream, now));
             long onOtherThreads = cost - (long) (cost / threads);
-            streams.put(stream, Math.max(begin + cost, queue.bulk(now, cost)) - onOtherThreads);
+            streamThreadFreeAt.put(stream, Math.max(begin + cost, queue.bulk(now, cost)) - onOtherThreads);
             return begin;
         }
     }

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
-import java.util.stream.Stream;
 
 /** Creates the disks of a ring's nodes, which hold size-only tables, tables with rows, or both. */
 public final class NodeDisks {
@@ -27,7 +26,7 @@ public final class NodeDisks {
     public static final long NANOS_PER_OPERATION = 20_000;
 
     /** The memory of each node's storage engine. It is small, so that one JVM can simulate many nodes. */
-    private static final long MEMORY = 4L << 20;
+    private static final long ENGINE_MEMORY_BYTES = 4L << 20;
 
     private final RingDesign design;
 
@@ -60,12 +59,12 @@ public final class NodeDisks {
         }
     }
 
-    private RowsNodeDisk.Shared shared(RingSettings ring) {
+    private RowsNodeDisk.Shared sharedSettings(RingSettings ring) {
         return new RowsNodeDisk.Shared(
                 simulation.clock(),
                 design.partitioner(),
                 ring.engine()
-                        .withMemory(MEMORY)
+                        .withMemory(ENGINE_MEMORY_BYTES)
                         .withStreamEntireSSTables(ring.storage().model().entireSSTables()),
                 tables,
                 sizedTables,
@@ -100,31 +99,37 @@ public final class NodeDisks {
 
     /** Creates the disk of an initial member, loaded with its data. */
     public NodeDisk ofMember(NodeId member) {
-        var disk = disk(member, members.location(member), initial.getOrDefault(member, SizedStore.EMPTY));
-        if (disk instanceof RowsNodeDisk withRows) {
-
-            for (var keyspace : design.keyspaces()) {
-                var owned = Coverage.of(keyspace.replication().rangesOf(members, member));
-                design.tablesOf(keyspace.name()).stream()
-                        .flatMap(table -> Stream.ofNullable(tables.get(table)))
-                        .forEach(rows -> withRows.load(rows, owned));
-            }
+        var disk = newDisk(member, members.location(member), initial.getOrDefault(member, SizedStore.EMPTY));
+        if (disk instanceof RowsNodeDisk rowsDisk) {
+            loadInitialRows(rowsDisk, member);
         }
         return disk;
     }
 
-    /** Creates an empty disk. */
-    public NodeDisk empty(NodeId node, Location location) {
-        return disk(node, location, SizedStore.EMPTY);
+    private void loadInitialRows(RowsNodeDisk disk, NodeId member) {
+        for (var keyspace : design.keyspaces()) {
+            var ownedRanges = Coverage.of(keyspace.replication().rangesOf(members, member));
+            for (var table : design.tablesOf(keyspace.name())) {
+                var rows = tables.get(table);
+                if (rows != null) {
+                    disk.load(rows, ownedRanges);
+                }
+            }
+        }
     }
 
-    private NodeDisk disk(NodeId node, Location location, SizedStore store) {
+    /** Creates an empty disk. */
+    public NodeDisk empty(NodeId node, Location location) {
+        return newDisk(node, location, SizedStore.EMPTY);
+    }
+
+    private NodeDisk newDisk(NodeId node, Location location, SizedStore store) {
         var nodeSettings = settingsOf.apply(node, location);
         var settings = nodeSettings.storage();
         var queue = new DiskQueue(
                 settings.readBytesPerSecond(), simulation.randomness().fork("disk queue of " + node));
-        var ofNode = settings.withCapacity(settings.capacityOf(node));
-        var disk = new SizedNodeDisk(sized.newDisk(node, store, queue, ofNode), ofNode, simulation.clock());
+        var nodeStorage = settings.withCapacity(settings.capacityOf(node));
+        var disk = new SizedNodeDisk(sized.newDisk(node, store, queue, nodeStorage), nodeStorage, simulation.clock());
         if (!hasEngine) {
             return disk;
         }
@@ -135,6 +140,10 @@ public final class NodeDisks {
                 NANOS_PER_OPERATION,
                 settings.syncTime().toNanos()));
         return new RowsNodeDisk(
-                node, shared(nodeSettings), files, disk, simulation.randomness().fork("disk of " + node));
+                node,
+                sharedSettings(nodeSettings),
+                files,
+                disk,
+                simulation.randomness().fork("disk of " + node));
     }
 }

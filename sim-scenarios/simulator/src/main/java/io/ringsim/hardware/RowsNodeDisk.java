@@ -58,9 +58,9 @@ import java.util.function.Predicate;
  * <p>The initial rows are written directly into SSTables, few enough not to trigger a compaction.
  */
 public final class RowsNodeDisk implements NodeDisk {
-    private static final int FIRST_SSTABLES = 3;
-    private static final int SCAN_PAGE = 1_000;
-    private static final int FLIP_INTERVAL = 4 << 10;
+    private static final int INITIAL_SSTABLES = 3;
+    private static final int SCAN_PAGE_PARTITIONS = 1_000;
+    private static final int FLIP_INTERVAL_BYTES = 4 << 10;
 
     /** The settings and tables that all disks of a ring share. */
     record Shared(
@@ -86,7 +86,7 @@ public final class RowsNodeDisk implements NodeDisk {
 
     /** An operation on an open storage engine. */
     private interface EngineAction<T> {
-        T at(StorageEngine engine) throws IOException;
+        T apply(StorageEngine engine) throws IOException;
     }
 
     private final NodeId node;
@@ -96,7 +96,7 @@ public final class RowsNodeDisk implements NodeDisk {
     private final SizedNodeDisk sized;
     private SimulatedDisk disk;
     private Consumer<Runnable> checkGate = Runnable::run;
-    private boolean running;
+    private boolean isMounted;
     private Optional<StorageEngine> engine = Optional.empty();
     private Consumer<StorageEngine> onOpened = opened -> {};
 
@@ -121,7 +121,7 @@ public final class RowsNodeDisk implements NodeDisk {
             var store = engine.table(rows.table().id());
             var keys = rows.keysIn(owned);
             var written = new ArrayList<SSTableReader>();
-            for (int i = 0; i < Math.min(FIRST_SSTABLES, keys.size()); i++) {
+            for (int i = 0; i < Math.min(INITIAL_SSTABLES, keys.size()); i++) {
                 written.add(write(store, rows, keys, i));
             }
             store.ingest(written);
@@ -129,10 +129,10 @@ public final class RowsNodeDisk implements NodeDisk {
         });
     }
 
-    /** Writes one SSTable with every {@code FIRST_SSTABLES}-th key, starting at index {@code first}. */
+    /** Writes one SSTable with every {@code INITIAL_SSTABLES}-th key, starting at index {@code first}. */
     private static SSTableReader write(TableStore store, TableRows rows, List<Key> keys, int first) throws IOException {
-        try (var writer = store.receive(1 + keys.size() / FIRST_SSTABLES)) {
-            for (int i = first; i < keys.size(); i += FIRST_SSTABLES) {
+        try (var writer = store.receive(1 + keys.size() / INITIAL_SSTABLES)) {
+            for (int i = first; i < keys.size(); i += INITIAL_SSTABLES) {
                 writer.append(rows.partition(keys.get(i)).read(store.table()));
             }
             return writer.finish(SSTableOrigin.NONE);
@@ -157,7 +157,7 @@ public final class RowsNodeDisk implements NodeDisk {
     public Behavior<LocalStore.Command> store(
             StartupLog log, SSTableWriter.Options writing, Consumer<StorageEngine> host, WithheldTables withheld) {
         var mounted = disk;
-        running = true;
+        isMounted = true;
         mounted.shareWith(sized.disk()::used);
         var rows = Storage.create(
                 new Storage.Setup(
@@ -170,15 +170,20 @@ public final class RowsNodeDisk implements NodeDisk {
                         schema -> DescribeExecution.script(schema, shared.partitioner()),
                         opened -> {
                             host.accept(opened);
-                            if (mounted == disk) {
-                                engine = Optional.of(opened);
-                                opened.scheduleChecksThrough(checkGate);
-                                onOpened.accept(opened);
-                            }
+                            onEngineOpened(opened, mounted);
                         },
                         withheld),
                 log);
         return shared.hasSizedTables() ? sized.storeWith(rows, this::hasRows) : rows;
+    }
+
+    /** Ignores the engine of a process that has ended, because {@link #release} has replaced its disk. */
+    private void onEngineOpened(StorageEngine opened, SimulatedDisk mounted) {
+        if (mounted == disk) {
+            engine = Optional.of(opened);
+            opened.scheduleChecksThrough(checkGate);
+            onOpened.accept(opened);
+        }
     }
 
     /** Returns whether a table stores real rows. */
@@ -191,7 +196,7 @@ public final class RowsNodeDisk implements NodeDisk {
         faultHistory.set(Cause.HUNG, false);
         disk = isPowerLoss ? disk.crash(random) : disk.restart();
         sized.release(isPowerLoss);
-        running = false;
+        isMounted = false;
         engine = Optional.empty();
     }
 
@@ -237,7 +242,7 @@ public final class RowsNodeDisk implements NodeDisk {
     public Optional<Partition> read(PartitionQuery query) {
         var table = query.table();
         // bypass the engine's read path, which would fsync the commit log
-        return ofServed(table, engine -> Optional.of(engine.table(table).read(query, Tracing.NONE)));
+        return readIfServed(table, engine -> Optional.of(engine.table(table).read(query, Tracing.NONE)));
     }
 
     /**
@@ -252,12 +257,12 @@ public final class RowsNodeDisk implements NodeDisk {
     public boolean serves(PartitionId partition, Partition other) {
         var table = table(partition.table());
         var localCopy = served(partition);
-        return table.isPresent()
-                && localCopy.isPresent()
-                && localCopy
-                        .get()
-                        .merge(other, table.get())
-                        .equals(localCopy.get().merge(localCopy.get(), table.get()));
+        if (table.isEmpty() || localCopy.isEmpty()) {
+            return false;
+        }
+        // Merging the copy with itself gives it the same normal form as the other result.
+        var copy = localCopy.get();
+        return copy.merge(other, table.get()).equals(copy.merge(copy, table.get()));
     }
 
     /** Returns the latest table of a name, if the node is running and has one. */
@@ -267,7 +272,7 @@ public final class RowsNodeDisk implements NodeDisk {
 
     /** Like {@link #served}, but for a node that is down it returns what a restart would find. */
     public Optional<Partition> contents(PartitionId partition) {
-        return observe(opened -> copyIn(opened, partition)).flatMap(copy -> copy);
+        return readWithoutChange(opened -> copyIn(opened, partition)).flatMap(copy -> copy);
     }
 
     /** Returns some partitions, the hints and the Paxos state: those of the running node, or what a restart would find. */
@@ -276,7 +281,7 @@ public final class RowsNodeDisk implements NodeDisk {
         var hints = new ArrayList<StoredHint>();
         var paxos = new ArrayList<Partition>();
         partitions.forEach(partition -> copies.put(partition, Optional.empty()));
-        observe(opened -> {
+        readWithoutChange(opened -> {
             for (var partition : partitions) {
                 copies.put(partition, copyIn(opened, partition));
             }
@@ -291,7 +296,7 @@ public final class RowsNodeDisk implements NodeDisk {
     /** Returns whether an old copy that the node has set aside has a version of the partition that passes a test. */
     public boolean hasInOldCopy(PartitionId partition, Predicate<Partition> test) {
         var key = partition.key();
-        return observe(opened -> {
+        return readWithoutChange(opened -> {
                     for (var sstable : opened.tables()
                             .latest(partition.table())
                             .map(TableStore::liveSSTables)
@@ -309,7 +314,7 @@ public final class RowsNodeDisk implements NodeDisk {
 
     /** Returns whether the node's batchlog has an entry. */
     public boolean hasBatches() {
-        return observe(opened -> partitionsOf(opened, LocalStore.BATCHES.id())).orElse(List.of()).stream()
+        return readWithoutChange(opened -> partitionsOf(opened, LocalStore.BATCHES.id())).orElse(List.of()).stream()
                 .flatMap(batch -> batch.rows().stream())
                 .anyMatch(row -> row.isLive(0));
     }
@@ -353,13 +358,13 @@ public final class RowsNodeDisk implements NodeDisk {
      * Reads from the running engine, or else from an engine on a snapshot of the disk, so that the node's next start finds
      * the disk unchanged. Returns empty if the node could not open its storage either.
      */
-    private <T> Optional<T> observe(EngineAction<T> read) {
+    private <T> Optional<T> readWithoutChange(EngineAction<T> read) {
         var opened = openEngine();
         if (opened.isPresent()) {
-            return Optional.of(untimed(() -> read.at(opened.get())));
+            return Optional.of(untimed(() -> read.apply(opened.get())));
         }
         try (var restarted = open(disk.snapshot())) {
-            return Optional.of(read.at(restarted));
+            return Optional.of(read.apply(restarted));
         } catch (IOException unreadable) {
             return Optional.empty();
         }
@@ -394,16 +399,20 @@ public final class RowsNodeDisk implements NodeDisk {
                 for (long generation : files.generations()) {
                     var sstable =
                             new SnapshotFiles(disk.reached()).open(snapshot, table, generation, shared.partitioner());
-                    var entry = sstable.locate(key);
-                    if (entry.isPresent() && sstable.isLive(key)) {
-                        versions.add(Partition.of(sstable.read(entry.get(), key, List.of(Slice.ALL), false))
-                                .read(table));
-                    }
+                    livePartition(sstable, key).ifPresent(version -> versions.add(version.read(table)));
                     sstable.release();
                 }
             }
             return Partition.of(UnfilteredRows.merge(versions, table));
         });
+    }
+
+    private static Optional<Partition> livePartition(SSTableReader sstable, Key key) throws IOException {
+        var entry = sstable.locate(key);
+        if (entry.isEmpty() || !sstable.isLive(key)) {
+            return Optional.empty();
+        }
+        return Optional.of(Partition.of(sstable.read(entry.get(), key, List.of(Slice.ALL), false)));
     }
 
     /** Returns the rows with which a table started, or empty if the table is size-only or was created later. */
@@ -413,7 +422,7 @@ public final class RowsNodeDisk implements NodeDisk {
 
     /** Reads from a table's store. Returns empty if the table is missing, quarantined or turns out to be corrupt. */
     public <T> Optional<T> readTable(TableId table, TableReader<T> reader) {
-        return ofServed(table, engine -> reader.read(engine.table(table)));
+        return readIfServed(table, engine -> reader.read(engine.table(table)));
     }
 
     public DiskFaultHistory faultHistory() {
@@ -421,14 +430,14 @@ public final class RowsNodeDisk implements NodeDisk {
     }
 
     /** Inspects a table. Returns empty if the table is missing, quarantined or turns out to be corrupt. */
-    private <T> Optional<T> ofServed(TableId table, EngineAction<Optional<T>> inspect) {
+    private <T> Optional<T> readIfServed(TableId table, EngineAction<Optional<T>> inspect) {
         EngineAction<Optional<T>> unlessCorrupt = engine -> {
             var served = engine.tables()
                     .find(table)
                     .filter(store -> store.quarantined().isEmpty()
                             && !store.availability().isDropped());
             try {
-                return served.isEmpty() ? Optional.empty() : inspect.at(engine);
+                return served.isEmpty() ? Optional.empty() : inspect.apply(engine);
             } catch (CorruptFileException corrupt) {
                 return Optional.empty();
             }
@@ -438,7 +447,7 @@ public final class RowsNodeDisk implements NodeDisk {
 
     /** Passes all partitions of a table to the consumer, in token order. Returns false if the table cannot be read. */
     public boolean scan(TableId table, Consumer<Partition> consumer) {
-        return ofServed(table, engine -> {
+        return readIfServed(table, engine -> {
                     scan(engine.table(table), consumer);
                     return Optional.of(table);
                 })
@@ -447,7 +456,7 @@ public final class RowsNodeDisk implements NodeDisk {
 
     private void scan(TableStore store, Consumer<Partition> consumer) throws IOException {
         var minimum = shared.partitioner().minimum();
-        var page = RangeScan.of(new TokenRange(minimum, minimum), SCAN_PAGE);
+        var page = RangeScan.of(new TokenRange(minimum, minimum), SCAN_PAGE_PARTITIONS);
         for (var partitions = store.scan(page); !partitions.isEmpty(); partitions = store.scan(page)) {
             partitions.forEach(consumer);
             page = page.from(partitions.get(partitions.size() - 1).key());
@@ -459,25 +468,25 @@ public final class RowsNodeDisk implements NodeDisk {
      * temporary engine, as a restart would.
      */
     private <T> Optional<T> inspect(EngineAction<T> inspect) {
-        if (running) {
-            return openEngine().map(opened -> untimed(() -> inspect.at(opened)));
+        if (isMounted) {
+            return openEngine().map(opened -> untimed(() -> inspect.apply(opened)));
         }
         return Optional.of(untimed(() -> {
             try (var opened = open(disk)) {
-                return inspect.at(opened);
+                return inspect.apply(opened);
             }
         }));
     }
 
     private interface IoAction<T> {
-        T take() throws IOException;
+        T run() throws IOException;
     }
 
     /** Performs I/O that costs no simulated disk time. */
     private <T> T untimed(IoAction<T> action) {
         return disk.untimed(() -> {
             try {
-                return action.take();
+                return action.run();
             } catch (IOException failed) {
                 throw new UnreadableDiskException(node, failed);
             }
@@ -539,7 +548,9 @@ public final class RowsNodeDisk implements NodeDisk {
         try (var file = disk.openRead(path)) {
             size = file.size();
         }
-        for (long offset = random.nextLong(Math.min(size, FLIP_INTERVAL)); offset < size; offset += FLIP_INTERVAL) {
+        for (long offset = random.nextLong(Math.min(size, FLIP_INTERVAL_BYTES));
+                offset < size;
+                offset += FLIP_INTERVAL_BYTES) {
             disk.flip(path, offset, random.nextInt(Byte.SIZE));
         }
     }

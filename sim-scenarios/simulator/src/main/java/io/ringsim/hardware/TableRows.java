@@ -25,12 +25,12 @@ public final class TableRows {
     private static final int CONSTANT_BYTES = 32;
 
     private final RingDesign.RowTable table;
-    private final Randomness values;
+    private final Randomness valueRandomness;
     private final List<Key> keys;
 
-    private TableRows(RingDesign.RowTable table, Randomness values, List<Key> keys) {
+    private TableRows(RingDesign.RowTable table, Randomness valueRandomness, List<Key> keys) {
         this.table = table;
-        this.values = values;
+        this.valueRandomness = valueRandomness;
         this.keys = keys;
     }
 
@@ -64,19 +64,19 @@ public final class TableRows {
 
     /** Returns whether the partition contains exactly the key's initial row, and that row is live. */
     public boolean isIn(Partition partition, Key key) {
-        return partition.rows().size() == 1
-                && partition.rows().get(0).isLive(0)
-                && partition
-                        .rows()
-                        .get(0)
-                        .cell(COLUMN)
+        if (partition.rows().size() != 1) {
+            return false;
+        }
+        var row = partition.rows().get(0);
+        return row.isLive(0)
+                && row.cell(COLUMN)
                         .filter(cell -> cell.value().equals(value(key)))
                         .isPresent();
     }
 
     /** Generates a value that compresses to about half its size. */
     private Bytes value(Key key) {
-        var random = values.fork(key.bytes().toUtf8());
+        var random = valueRandomness.fork(key.bytes().toUtf8());
         var value = ByteBuffer.allocate(table.rowBytes());
         var block = new byte[RANDOM_BYTES];
         while (value.hasRemaining()) {

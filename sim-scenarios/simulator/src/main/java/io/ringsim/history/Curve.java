@@ -11,63 +11,65 @@ final class Curve {
     private final List<Long> corners = new ArrayList<>();
     private final double tolerance;
     private long cornerAt;
-    private long corner;
+    private long cornerValue;
     private long lastAt;
-    private long last;
-    private double slowest = Double.NEGATIVE_INFINITY;
-    private double fastest = Double.POSITIVE_INFINITY;
+    private long lastValue;
+
+    // The slopes from the last corner that pass all later samples within the tolerance.
+    private double minSlope = Double.NEGATIVE_INFINITY;
+    private double maxSlope = Double.POSITIVE_INFINITY;
 
     /** Creates a curve that starts with the given sample. */
     Curve(long at, long value, double tolerance) {
         this.tolerance = tolerance;
         this.lastAt = at;
-        this.last = value;
-        bend();
+        this.lastValue = value;
+        addCorner();
     }
 
     /** Adds a later sample, or corrects the sample at the same time. */
     void add(long at, long value) {
         if (at > cornerAt) {
-            double slow = (value - tolerance - corner) / (at - cornerAt);
-            double fast = (value + tolerance - corner) / (at - cornerAt);
-            if (slow > fastest || fast < slowest) {
-                bend();
-                slow = (value - tolerance - corner) / Math.max(1, at - cornerAt);
-                fast = (value + tolerance - corner) / Math.max(1, at - cornerAt);
+            double lowerSlope = (value - tolerance - cornerValue) / (at - cornerAt);
+            double upperSlope = (value + tolerance - cornerValue) / (at - cornerAt);
+            if (lowerSlope > maxSlope || upperSlope < minSlope) {
+                addCorner();
+                lowerSlope = (value - tolerance - cornerValue) / Math.max(1, at - cornerAt);
+                upperSlope = (value + tolerance - cornerValue) / Math.max(1, at - cornerAt);
             }
-            slowest = Math.max(slowest, slow);
-            fastest = Math.min(fastest, fast);
+            minSlope = Math.max(minSlope, lowerSlope);
+            maxSlope = Math.min(maxSlope, upperSlope);
         }
         lastAt = at;
-        last = value;
+        lastValue = value;
     }
 
     /** Adds the final sample. A decrease is recorded as a sudden drop, not as a gradual decline. */
     void end(long at, long value) {
-        if (value < last) {
-            add(Math.max(lastAt, at - 1), last);
-            bend();
+        if (value < lastValue) {
+            add(Math.max(lastAt, at - 1), lastValue);
+            addCorner();
         }
         add(at, value);
     }
 
-    private void bend() {
-        corners.addAll(List.of(lastAt, last));
+    private void addCorner() {
+        corners.addAll(List.of(lastAt, lastValue));
         cornerAt = lastAt;
-        corner = last;
-        slowest = Double.NEGATIVE_INFINITY;
-        fastest = Double.POSITIVE_INFINITY;
+        cornerValue = lastValue;
+        minSlope = Double.NEGATIVE_INFINITY;
+        maxSlope = Double.POSITIVE_INFINITY;
     }
 
     long last() {
-        return last;
+        return lastValue;
     }
 
     /** Returns the corners and the last value, each as a time in milliseconds followed by the value. */
     List<Long> points() {
         var points = new ArrayList<>(corners);
-        if (lastAt != cornerAt || last != corner) {
-            points.addAll(List.of(lastAt, last));
+        if (lastAt != cornerAt || lastValue != cornerValue) {
+            points.addAll(List.of(lastAt, lastValue));
         }
         return points;
     }

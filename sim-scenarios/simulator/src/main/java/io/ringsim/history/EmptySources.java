@@ -24,10 +24,10 @@ import java.util.TreeSet;
  */
 public record EmptySources(List<NodeId> nodes, long missed, Optional<String> datacenter) {
     /** A replica is empty if another holds this many times its data. The load of a new node is small, but never zero. */
-    private static final int RATIO = 20;
+    private static final int EMPTY_RATIO = 20;
 
-    /** Fewer bytes are the rounding of narrow ranges. */
-    private static final long MISSED_MIN = 64 << 10;
+    /** A smaller difference may be a rounding error in the sizes of narrow ranges, and is not reported. */
+    private static final long MIN_MISSED_BYTES = 64 << 10;
 
     public EmptySources {
         nodes = List.copyOf(nodes);
@@ -35,49 +35,63 @@ public record EmptySources(List<NodeId> nodes, long missed, Optional<String> dat
 
     /** Compares the source of each transfer with the other replicas of its range. Only size-only tables count. */
     static Optional<EmptySources> among(List<Transfer> transfers, RingInspector ring, Topology before) {
-        var empty = new TreeSet<NodeId>();
-        long missed = 0;
-        var others = new TreeSet<String>();
+        var emptyNodes = new TreeSet<NodeId>();
+        var datacentersWithData = new TreeSet<String>();
+        long missedBytes = 0;
         for (var transfer : transfers) {
-            long sent = bytesIn(transfer, ring, transfer.from());
+            long sentBytes = bytesIn(transfer, ring, transfer.from());
             // The receiver may have had the range already, or got it from a second source.
-            long enough = RATIO * Math.max(sent, bytesIn(transfer, ring, transfer.to()));
-            var holders = new TreeMap<String, Long>();
-            for (var replica :
-                    before.replicas(transfer.keyspace(), transfer.range().right())) {
-                long held = bytesIn(transfer, ring, replica);
-                if (held > enough) {
-                    holders.merge(datacenterOf(ring, replica), held, Math::max);
-                }
-            }
+            long threshold = EMPTY_RATIO * Math.max(sentBytes, bytesIn(transfer, ring, transfer.to()));
+            var bytesByDatacenter = fullestReplicasAbove(threshold, transfer, ring, before);
+
             // In another datacenter that has the data, a small load is more likely an outdated reading than an empty
             // node.
-            String source = datacenterOf(ring, transfer.from());
-            boolean isOutdated = sent > 0
-                    && holders.containsKey(source)
-                    && !datacenterOf(ring, transfer.to()).equals(source);
-            if (!holders.isEmpty() && !isOutdated) {
-                empty.add(transfer.from());
-                missed += Collections.max(holders.values()) - sent;
-                holders.keySet().stream().filter(name -> !name.equals(source)).forEach(others::add);
+            String sourceDatacenter = datacenterOf(ring, transfer.from());
+            boolean isOutdated = sentBytes > 0
+                    && bytesByDatacenter.containsKey(sourceDatacenter)
+                    && !datacenterOf(ring, transfer.to()).equals(sourceDatacenter);
+            if (!bytesByDatacenter.isEmpty() && !isOutdated) {
+                emptyNodes.add(transfer.from());
+                missedBytes += Collections.max(bytesByDatacenter.values()) - sentBytes;
+                bytesByDatacenter.remove(sourceDatacenter);
+                datacentersWithData.addAll(bytesByDatacenter.keySet());
             }
         }
-        return missed < MISSED_MIN
-                ? Optional.empty()
-                : Optional.of(new EmptySources(
-                        List.copyOf(empty), missed, others.stream().findFirst()));
+
+        if (missedBytes < MIN_MISSED_BYTES) {
+            return Optional.empty();
+        }
+        var datacenter = datacentersWithData.stream().findFirst();
+        return Optional.of(new EmptySources(List.copyOf(emptyNodes), missedBytes, datacenter));
+    }
+
+    /** Returns the bytes of a transfer's range on the fullest replica of each datacenter, where they exceed a threshold. */
+    private static Map<String, Long> fullestReplicasAbove(
+            long threshold, Transfer transfer, RingInspector ring, Topology topology) {
+        var bytesByDatacenter = new TreeMap<String, Long>();
+        for (var replica :
+                topology.replicas(transfer.keyspace(), transfer.range().right())) {
+            long bytes = bytesIn(transfer, ring, replica);
+            if (bytes > threshold) {
+                bytesByDatacenter.merge(datacenterOf(ring, replica), bytes, Math::max);
+            }
+        }
+        return bytesByDatacenter;
     }
 
     /** Compares the data of each keyspace on its replicas before and after a change of the replication. */
     static Optional<EmptySources> afterAlter(RingInspector ring, Topology before, Topology after) {
         for (var keyspace : before.userKeyspaces()) {
-            var earlier = bytesByReplica(ring, before, keyspace.name());
-            var later = bytesByReplica(ring, after, keyspace.name());
-            var fullest = earlier.entrySet().stream().max(Map.Entry.comparingByValue());
-            long most = fullest.map(Map.Entry::getValue).orElse(0L);
-            if (most >= MISSED_MIN && !later.isEmpty() && most > RATIO * Collections.max(later.values())) {
-                var holder = datacenterOf(ring, fullest.orElseThrow().getKey());
-                return Optional.of(new EmptySources(List.copyOf(later.keySet()), most, Optional.of(holder)));
+            var oldReplicas = bytesByReplica(ring, before, keyspace.name());
+            var newReplicas = bytesByReplica(ring, after, keyspace.name());
+            var fullest = oldReplicas.entrySet().stream().max(Map.Entry.comparingByValue());
+            long maxBytes = fullest.map(Map.Entry::getValue).orElse(0L);
+            boolean areNewReplicasEmpty =
+                    !newReplicas.isEmpty() && maxBytes > EMPTY_RATIO * Collections.max(newReplicas.values());
+            if (maxBytes >= MIN_MISSED_BYTES && areNewReplicasEmpty) {
+                var datacenter = datacenterOf(ring, fullest.orElseThrow().getKey());
+                return Optional.of(
+                        new EmptySources(List.copyOf(newReplicas.keySet()), maxBytes, Optional.of(datacenter)));
             }
         }
         return Optional.empty();

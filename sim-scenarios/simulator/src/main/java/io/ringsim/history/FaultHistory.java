@@ -106,9 +106,9 @@ public final class FaultHistory {
 
     private final Supplier<Duration> clock;
     private final List<Period> periods = new ArrayList<>();
-    private final List<Period> view = Collections.unmodifiableList(periods);
-    private final List<Period> uncleared = new ArrayList<>();
-    private final List<RunResult.FaultRun> cleared = new ArrayList<>();
+    private final List<Period> periodsView = Collections.unmodifiableList(periods);
+    private final List<Period> unclearedPeriods = new ArrayList<>();
+    private final List<RunResult.FaultRun> clearedFaults = new ArrayList<>();
     private final List<Runnable> observers = new ArrayList<>();
 
     /** The latest time at which a dropped or delayed message could disturb the requests on each link. */
@@ -133,10 +133,10 @@ public final class FaultHistory {
         var period = new Period(start, links, delay);
         if (start.injection() == Fault.Injection.LASTING) {
             observers.forEach(Runnable::run);
-            uncleared.add(period);
+            unclearedPeriods.add(period);
         } else {
             period.ended = start.at();
-            cleared.add(start.until(start.at()));
+            clearedFaults.add(start.until(start.at()));
         }
         periods.add(period);
         return period;
@@ -145,13 +145,13 @@ public final class FaultHistory {
     /** Records that the injector has cleared a lasting fault. */
     public void cleared(Period period) {
         endImpact(period);
-        uncleared.remove(period);
-        cleared.add(period.start.until(clock.get()));
+        unclearedPeriods.remove(period);
+        clearedFaults.add(period.start.until(clock.get()));
     }
 
     /** Records that a node is not paused. A pause ends with its process, even if the injector clears it later. */
     void notPaused(NodeId node) {
-        for (var period : uncleared) {
+        for (var period : unclearedPeriods) {
             if (period.had(Impact.PAUSED, node)) {
                 endImpact(period);
             }
@@ -188,7 +188,7 @@ public final class FaultHistory {
 
     /** Returns an unmodifiable view of all faults so far, in the order of their starts. */
     public List<Period> all() {
-        return view;
+        return periodsView;
     }
 
     /** Returns whether any fault so far passes the test. */
@@ -203,8 +203,8 @@ public final class FaultHistory {
 
     /** Returns the faults for the run's result: the cleared ones in that order, then the others as if they ended now. */
     public List<RunResult.FaultRun> results() {
-        var results = new ArrayList<>(cleared);
-        uncleared.forEach(period -> results.add(period.start.until(clock.get())));
+        var results = new ArrayList<>(clearedFaults);
+        unclearedPeriods.forEach(period -> results.add(period.start.until(clock.get())));
         return results;
     }
 }

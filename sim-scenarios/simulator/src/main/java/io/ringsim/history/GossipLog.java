@@ -20,18 +20,18 @@ import java.util.function.Supplier;
  */
 final class GossipLog {
     /** The minimum interval between progress events while a ring change spreads. */
-    private static final Duration COUNTED_EVERY = Duration.ofMillis(500);
+    private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(500);
 
     private final Consumer<RunEvent> events;
     private final Supplier<Collection<? extends NodeInspector>> nodes;
     /** The peers that each node has marked down. */
-    private final SortedMap<NodeId, TreeSet<NodeId>> down = new TreeMap<>();
+    private final SortedMap<NodeId, TreeSet<NodeId>> downPeersByNode = new TreeMap<>();
 
-    private final SortedMap<NodeId, Endpoint> latest = new TreeMap<>();
+    private final SortedMap<NodeId, Endpoint> latestEndpoints = new TreeMap<>();
     /** For each node whose status changed, the nodes that have not seen the change yet. */
-    private final SortedMap<NodeId, TreeSet<NodeId>> unaware = new TreeMap<>();
+    private final SortedMap<NodeId, TreeSet<NodeId>> unawareByEndpoint = new TreeMap<>();
 
-    private Duration countedAt = Duration.ZERO;
+    private Duration lastProgressAt = Duration.ZERO;
 
     GossipLog(Consumer<RunEvent> events, Supplier<Collection<? extends NodeInspector>> nodes) {
         this.events = events;
@@ -40,18 +40,23 @@ final class GossipLog {
 
     void onMembershipEvent(Duration now, NodeId node, Membership.Event event) {
         if (event instanceof Membership.PeersDown markedDown) {
-            var downPeers = down.computeIfAbsent(node, any -> new TreeSet<>());
-            report(now, node, markedDown.peers().stream().filter(downPeers::add).toList(), List.of());
+            var downPeers = downPeersByNode.computeIfAbsent(node, any -> new TreeSet<>());
+            reportLiveness(
+                    now,
+                    node,
+                    markedDown.peers().stream().filter(downPeers::add).toList(),
+                    List.of());
         } else if (event instanceof Membership.PeersUp markedUp) {
-            var downPeers = down.computeIfAbsent(node, any -> new TreeSet<>());
-            report(
+            var downPeers = downPeersByNode.computeIfAbsent(node, any -> new TreeSet<>());
+            reportLiveness(
                     now,
                     node,
                     List.of(),
                     markedUp.peers().stream().filter(downPeers::remove).toList());
-        } else if (event instanceof Membership.EndpointRemoved removed && unaware.containsKey(removed.node())) {
-            unaware.remove(removed.node());
-            count(now);
+        } else if (event instanceof Membership.EndpointRemoved removed
+                && unawareByEndpoint.containsKey(removed.node())) {
+            unawareByEndpoint.remove(removed.node());
+            reportProgress(now);
         } else if (event instanceof Membership.EndpointsChanged changed) {
             changed.endpoints().forEach(endpoint -> onEndpoint(now, node, endpoint));
         }
@@ -60,14 +65,16 @@ final class GossipLog {
     /** Stops waiting for the nodes that have stopped, been drained or left the ring. */
     void onNodeChanged(Duration now) {
         boolean hasChanged = false;
-        for (var others : unaware.values()) {
+        for (var unawareNodes : unawareByEndpoint.values()) {
             for (var node : nodes.get()) {
-                hasChanged |= !receivesChanges(node) && others.remove(node.id());
+                if (!receivesChanges(node)) {
+                    hasChanged |= unawareNodes.remove(node.id());
+                }
             }
         }
         if (hasChanged) {
-            unaware.values().removeIf(TreeSet::isEmpty);
-            count(now);
+            unawareByEndpoint.values().removeIf(TreeSet::isEmpty);
+            reportProgress(now);
         }
     }
 
@@ -76,44 +83,60 @@ final class GossipLog {
         return node.isRunning() && node.isPresent() && node.mode() != Mode.DRAINED;
     }
 
-    private void report(Duration now, NodeId node, List<NodeId> nowDown, List<NodeId> nowUp) {
+    private void reportLiveness(Duration now, NodeId node, List<NodeId> nowDown, List<NodeId> nowUp) {
         if (!nowDown.isEmpty() || !nowUp.isEmpty()) {
             events.accept(new RunEvent.LivenessChanged(now, node, nowDown, nowUp));
         }
     }
 
     private void onEndpoint(Duration now, NodeId node, Endpoint endpoint) {
-        var last = latest.get(endpoint.node());
-        boolean isLater = last == null || endpoint.isNewerThan(last);
-        if (isLater) {
-            latest.put(endpoint.node(), endpoint);
+        var previous = latestEndpoints.get(endpoint.node());
+        boolean isNewer = previous == null || endpoint.isNewerThan(previous);
+        if (isNewer) {
+            latestEndpoints.put(endpoint.node(), endpoint);
         }
-        if (isLater && endpoint.status() != (last == null ? Status.NORMAL : last.status())) {
-            var others = new TreeSet<NodeId>();
-            nodes.get().stream()
-                    .filter(GossipLog::receivesChanges)
-                    .map(NodeInspector::id)
-                    .filter(other -> !other.equals(node))
-                    .forEach(others::add);
-            unaware.put(endpoint.node(), others);
-            count(now);
-            return;
-        }
-        var others = unaware.get(endpoint.node());
-        if (others != null && last != null && endpoint.status() == last.status() && others.remove(node)) {
-            if (others.isEmpty()) {
-                unaware.remove(endpoint.node());
-            }
-            if (others.isEmpty() || now.minus(countedAt).compareTo(COUNTED_EVERY) >= 0) {
-                count(now);
-            }
+
+        var previousStatus = previous == null ? Status.NORMAL : previous.status();
+        if (isNewer && endpoint.status() != previousStatus) {
+            startSpread(now, node, endpoint.node());
+        } else if (previous != null && endpoint.status() == previousStatus) {
+            markAware(now, node, endpoint.node());
         }
     }
 
-    private void count(Duration now) {
-        countedAt = now;
-        long behind =
-                unaware.values().stream().flatMap(TreeSet::stream).distinct().count();
-        events.accept(new RunEvent.GossipSpread(now, behind));
+    /** Starts to wait until all other nodes have seen the new status of {@code subject}. */
+    private void startSpread(Duration now, NodeId firstObserver, NodeId subject) {
+        var unawareNodes = new TreeSet<NodeId>();
+        for (var node : nodes.get()) {
+            if (receivesChanges(node) && !node.id().equals(firstObserver)) {
+                unawareNodes.add(node.id());
+            }
+        }
+        unawareByEndpoint.put(subject, unawareNodes);
+        reportProgress(now);
+    }
+
+    private void markAware(Duration now, NodeId observer, NodeId subject) {
+        var unawareNodes = unawareByEndpoint.get(subject);
+        if (unawareNodes == null || !unawareNodes.contains(observer)) {
+            return;
+        }
+
+        unawareNodes.remove(observer);
+        if (unawareNodes.isEmpty()) {
+            unawareByEndpoint.remove(subject);
+            reportProgress(now);
+        } else if (now.minus(lastProgressAt).compareTo(PROGRESS_INTERVAL) >= 0) {
+            reportProgress(now);
+        }
+    }
+
+    private void reportProgress(Duration now) {
+        lastProgressAt = now;
+        long unawareCount = unawareByEndpoint.values().stream()
+                .flatMap(TreeSet::stream)
+                .distinct()
+                .count();
+        events.accept(new RunEvent.GossipSpread(now, unawareCount));
     }
 }

@@ -17,7 +17,10 @@ import java.time.Duration;
  */
 @JsonIgnoreProperties(value = "setting", allowGetters = true)
 public record Limit(Kind kind, NodeId node, long bytesPerSecond, Duration time) {
-    /** The kinds of limits. Those before {@link #BUSY_DISK} are measured for the streams alone. */
+    /**
+     * The kinds of limits, each with its text, in which {@code %s} is the node, and its remedy. The kinds before
+     * {@link #BUSY_DISK} are measured for the streams alone, and the stream throttles come first.
+     */
     public enum Kind {
         THROTTLE("stream throttle of %s", "raise", "model.stream_throughput_outbound"),
         INTER_DC_THROTTLE("inter-DC stream throttle of %s", "raise", "model.inter_dc_stream_throughput_outbound"),
@@ -99,7 +102,7 @@ public record Limit(Kind kind, NodeId node, long bytesPerSecond, Duration time) 
         return kind == Kind.REWRITING_THREADS ? new Limit(Kind.REWRITING_CORE, node, bytesPerSecond, time) : this;
     }
 
-    Limit lasting(Duration other) {
-        return new Limit(kind, node, bytesPerSecond, other);
+    Limit lasting(Duration newTime) {
+        return new Limit(kind, node, bytesPerSecond, newTime);
     }
 }

@@ -39,10 +39,10 @@ import java.util.function.ToDoubleFunction;
 /** Measures the stream sessions, and finds what has limited each operation. Not thread-safe. */
 public final class LimitLog implements RingObserver, NetworkObserver {
     /** A wait is reported if it accounts for at least this fraction of the operation's duration. */
-    private static final double SHARE_MIN = 0.2;
+    private static final double MIN_SHARE = 0.2;
 
     /** The waits of a flow within this time are added up. */
-    private static final Duration WAITS_TOGETHER = Duration.ofSeconds(1);
+    private static final Duration WAIT_MERGE_WINDOW = Duration.ofSeconds(1);
 
     private final RingInspector ring;
     private final LoadLog load;
@@ -58,7 +58,7 @@ public final class LimitLog implements RingObserver, NetworkObserver {
     private final List<CreditWait> creditWaits = new ArrayList<>();
 
     /** The index of each flow's last entry in {@link #creditWaits}. */
-    private final Map<Pacer.Flow, Integer> lastWaits = new HashMap<>();
+    private final Map<Pacer.Flow, Integer> lastWaitIndexes = new HashMap<>();
 
     LimitLog(RingInspector ring, LoadLog load, FaultHistory faults) {
         this.faults = faults;
@@ -83,19 +83,23 @@ public final class LimitLog implements RingObserver, NetworkObserver {
                 flow(progress.plan(), node, progress.peer()).onReceived(progress);
             }
         } else if (streamed.event() instanceof RangeStreamer.SessionEnded ended) {
-            var result = ended.result();
-            var flow = flow(ended.plan(), node, result.peer());
-            flow.onSessionEnded(result.bytesReceived());
-            flow(ended.plan(), result.peer(), node).onSenderEnded(result.bytesSent());
-            var period = new Period(flow.period().from(), now);
-            sessions.add(new Measurements.Session(
-                    node,
-                    flow.isBetweenDatacenters(),
-                    period,
-                    result.bytesReceived(),
-                    result.bytesSent(),
-                    result.retries()));
+            onSessionEnded(now, node, ended);
         }
+    }
+
+    private void onSessionEnded(Duration now, NodeId node, RangeStreamer.SessionEnded ended) {
+        var result = ended.result();
+        var inbound = flow(ended.plan(), node, result.peer());
+        inbound.onSessionEnded(result.bytesReceived());
+        flow(ended.plan(), result.peer(), node).onSenderEnded(result.bytesSent());
+
+        sessions.add(new Measurements.Session(
+                node,
+                inbound.isBetweenDatacenters(),
+                new Period(inbound.period().from(), now),
+                result.bytesReceived(),
+                result.bytesSent(),
+                result.retries()));
     }
 
     @Override
@@ -109,13 +113,13 @@ public final class LimitLog implements RingObserver, NetworkObserver {
     @Override
     public void onCreditWait(Duration now, Pacer.Flow flow, Duration time) {
         var period = new Period(now.minus(time), now);
-        int index = lastWaits.getOrDefault(flow, -1);
+        int index = lastWaitIndexes.getOrDefault(flow, -1);
         var last = index < 0 ? null : creditWaits.get(index);
-        if (last != null && now.minus(last.period().from()).compareTo(WAITS_TOGETHER) <= 0) {
-            var both = new Period(last.period().from(), now);
-            creditWaits.set(index, new CreditWait(flow.from(), both, last.seconds() + period.seconds()));
+        if (last != null && now.minus(last.period().from()).compareTo(WAIT_MERGE_WINDOW) <= 0) {
+            var mergedPeriod = new Period(last.period().from(), now);
+            creditWaits.set(index, new CreditWait(flow.from(), mergedPeriod, last.seconds() + period.seconds()));
         } else {
-            lastWaits.put(flow, creditWaits.size());
+            lastWaitIndexes.put(flow, creditWaits.size());
             creditWaits.add(new CreditWait(flow.from(), period, period.seconds()));
         }
     }
@@ -133,10 +137,9 @@ public final class LimitLog implements RingObserver, NetworkObserver {
 
     private StreamFlow register(String plan, StreamFlow flow) {
         flowsByPlan.computeIfAbsent(plan, none -> new ArrayList<>()).add(flow);
-        flow.nodes()
-                .forEach(node -> flowsByNode
-                        .computeIfAbsent(node.id(), none -> new ArrayList<>())
-                        .add(flow));
+        for (var node : flow.nodes()) {
+            flowsByNode.computeIfAbsent(node.id(), none -> new ArrayList<>()).add(flow);
+        }
         return flow;
     }
 
@@ -150,42 +153,17 @@ public final class LimitLog implements RingObserver, NetworkObserver {
     /** Returns what an operation has spent its time on, the longest part first. Its longest flow stands for all. */
     List<Limit> limitsOf(TrackedOperation operation, RunResult.OperationRun run) {
         var duration = run.ended().minus(run.started());
-        var operationFlows = new ArrayList<StreamFlow>();
-        run.sessions().stream()
-                .map(RunResult.SessionRun::plan)
-                .distinct()
-                .forEach(plan -> operationFlows.addAll(flowsByPlan.getOrDefault(plan, List.of())));
-        operationFlows.removeIf(flow -> !flow.hasData());
-
-        var limits = new ArrayList<Limit>();
-        var streaming = Period.total(
+        var operationFlows = flowsWithData(run);
+        var streamingTime = Period.total(
                 Period.union(operationFlows.stream().map(StreamFlow::period).toList()));
-        var rest = duration.minus(streaming);
-        var request = operation.request(Request.class);
-        var delay = request.map(
-                        requested -> requested.fixedDelay(ring.settings().operations()))
-                .orElse(Duration.ZERO);
-        var waited = Collections.min(List.of(delay, rest));
-        limits.add(new Limit(delayOf(operation, delay), operation.node(), 0, waited));
-        limits.add(workOf(operation).lasting(rest.minus(waited)));
 
-        limits.removeIf(limit -> limit.time().toNanos() <= SHARE_MIN * duration.toNanos());
+        var limits = new ArrayList<>(limitsOutsideStreaming(operation, duration.minus(streamingTime)));
+        limits.removeIf(limit -> !isSignificant(limit.time(), duration));
         if (!operationFlows.isEmpty()) {
-            var longest = Collections.max(
-                    operationFlows, Comparator.comparing(flow -> flow.period().length()));
-            var rivals = new LinkedHashSet<>(operationFlows);
-            longest.nodes().forEach(node -> rivals.addAll(flowsByNode.getOrDefault(node.id(), List.of())));
-            var stall = longest.stall(rivals, faults.all());
-            stall.ifPresent(limits::add);
-            var stalled = stall.map(Limit::time).orElse(Duration.ZERO);
-            var flowLimits = longest.limits(rivals, stalled);
-            // Even a short stream shows what would limit more data.
-            if (flowLimits.get(0).kind() != Kind.SESSION_OVERHEAD
-                    || streaming.toNanos() > SHARE_MIN * duration.toNanos()) {
-                flowLimits.forEach(limit -> limits.add(limit.lasting(streaming.minus(stalled))));
-            }
+            limits.addAll(streamingLimits(operationFlows, streamingTime, duration));
         }
-        // In Cassandra, the setting is missing before 4.0, and adds no threads since then.
+
+        // In Cassandra, streaming_connections_per_host is missing before 4.0, and adds no threads since then.
         boolean fetchesRanges = operation.has(Effect.JOINS) || operation.is(Rebuild.class);
         if (fetchesRanges && ring.settings().operations().rules().has(Improvement.OWN_STREAM_PROTOCOL)) {
             limits.replaceAll(Limit::withConnections);
@@ -194,7 +172,51 @@ public final class LimitLog implements RingObserver, NetworkObserver {
         return limits;
     }
 
-    private Kind delayOf(TrackedOperation operation, Duration delay) {
+    private List<StreamFlow> flowsWithData(RunResult.OperationRun run) {
+        return run.sessions().stream()
+                .map(RunResult.SessionRun::plan)
+                .distinct()
+                .flatMap(plan -> flowsByPlan.getOrDefault(plan, List.of()).stream())
+                .filter(StreamFlow::hasData)
+                .toList();
+    }
+
+    /** Splits the time in which an operation did not stream into its fixed delay and its other work. */
+    private List<Limit> limitsOutsideStreaming(TrackedOperation operation, Duration time) {
+        var fixedDelay = operation
+                .request(Request.class)
+                .map(request -> request.fixedDelay(ring.settings().operations()))
+                .orElse(Duration.ZERO);
+        var waitTime = Collections.min(List.of(fixedDelay, time));
+        return List.of(
+                new Limit(delayKindOf(operation, fixedDelay), operation.node(), 0, waitTime),
+                workOf(operation).lasting(time.minus(waitTime)));
+    }
+
+    private List<Limit> streamingLimits(List<StreamFlow> operationFlows, Duration streamingTime, Duration duration) {
+        var longestFlow = Collections.max(
+                operationFlows, Comparator.comparing(flow -> flow.period().length()));
+        var competingFlows = new LinkedHashSet<>(operationFlows);
+        longestFlow.nodes().forEach(node -> competingFlows.addAll(flowsByNode.getOrDefault(node.id(), List.of())));
+
+        var limits = new ArrayList<Limit>();
+        var stall = longestFlow.stall(competingFlows, faults.all());
+        stall.ifPresent(limits::add);
+        var stallTime = stall.map(Limit::time).orElse(Duration.ZERO);
+
+        var flowLimits = longestFlow.limits(competingFlows, stallTime);
+        // Even a short stream shows what would limit more data.
+        if (flowLimits.get(0).kind() != Kind.SESSION_OVERHEAD || isSignificant(streamingTime, duration)) {
+            flowLimits.forEach(limit -> limits.add(limit.lasting(streamingTime.minus(stallTime))));
+        }
+        return limits;
+    }
+
+    private static boolean isSignificant(Duration part, Duration whole) {
+        return part.toNanos() > MIN_SHARE * whole.toNanos();
+    }
+
+    private Kind delayKindOf(TrackedOperation operation, Duration delay) {
         var settings = ring.settings().operations();
         if (operation.is(Replace.class)
                 && settings.replaceDelay().multipliedBy(2).compareTo(delay) > 0) {

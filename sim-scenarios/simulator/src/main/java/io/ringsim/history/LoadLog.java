@@ -33,10 +33,10 @@ public final class LoadLog {
     private static final NodeResource[] RESOURCES = NodeResource.values();
 
     /** Successive intervals whose utilizations differ by fewer percentage points are merged. */
-    private static final double EQUAL = 0.05;
+    private static final double MERGE_TOLERANCE = 0.05;
 
     /** An event is logged when a utilization is this far from the logged one, so that rounding alone logs none. */
-    private static final double SHOWN_TOLERANCE = 0.75;
+    private static final double LOGGING_TOLERANCE = 0.75;
 
     /** Under declared traffic, this utilization in percent is an overload too, if it is sustained without a break. */
     private static final double SLIGHTLY_OVERLOADED = 100.1;
@@ -45,7 +45,7 @@ public final class LoadLog {
     private static final double OVERLOADED = 105;
 
     /** An overload is reported if the resource was saturated for this long. */
-    private static final Duration SUSTAINED = Duration.ofSeconds(10);
+    private static final Duration MIN_OVERLOAD_TIME = Duration.ofSeconds(10);
 
     /** The mean utilizations of a node from some time on, in percent and indexed by resource. */
     private static final class Interval {
@@ -61,9 +61,9 @@ public final class LoadLog {
         }
 
         /** Extends this interval by the next one, if their utilizations are about equal. */
-        boolean absorb(Interval next) {
+        boolean tryMerge(Interval next) {
             for (int i = 0; i < percent.length; i++) {
-                if (Math.abs(percent[i] - next.percent[i]) > EQUAL) {
+                if (Math.abs(percent[i] - next.percent[i]) > MERGE_TOLERANCE) {
                     return false;
                 }
             }
@@ -79,8 +79,8 @@ public final class LoadLog {
     private static final class NodeLoad {
         private final NodeInspector node;
         private final long[] demand = new long[RESOURCES.length];
-        private final long[] shown = new long[RESOURCES.length];
-        private final double[] inGauges = new double[RESOURCES.length];
+        private final long[] loggedPercent = new long[RESOURCES.length];
+        private final double[] percentInGauges = new double[RESOURCES.length];
         private @Nullable Interval last;
         private long sampledAt;
         private long compaction;
@@ -103,12 +103,12 @@ public final class LoadLog {
     private final Map<NodeId, NodeLoad> byNode = new LinkedHashMap<>();
 
     /** The nodes whose load may have changed since their last sample, and the time at which the first can be read again. */
-    private final Set<NodeLoad> changed = new LinkedHashSet<>();
+    private final Set<NodeLoad> changedLoads = new LinkedHashSet<>();
 
     private long dueAt = Long.MAX_VALUE;
 
     /** The intervals that the gauges lack, because an earlier one of another node may still be open. */
-    private final List<Interval> pending = new ArrayList<>();
+    private final List<Interval> pendingIntervals = new ArrayList<>();
 
     LoadLog(Consumer<RunEvent> events, RingInspector ring, Gauges gauges) {
         this.events = events;
@@ -131,12 +131,12 @@ public final class LoadLog {
     /** Called before the load of a node changes. */
     public void beforeWork(NodeInspector node) {
         var load = loadOf(node);
-        sample(load);
+        trySample(load);
         sampleSoon(load);
     }
 
     private void sampleSoon(NodeLoad load) {
-        changed.add(load);
+        changedLoads.add(load);
         dueAt = Math.min(dueAt, load.sampledAt + SamplingPeriod.SECOND);
     }
 
@@ -147,8 +147,8 @@ public final class LoadLog {
             sampleAll();
         }
         if (now >= dueAt) {
-            changed.removeIf(this::sample);
-            long oldest = changed.stream()
+            changedLoads.removeIf(this::trySample);
+            long oldest = changedLoads.stream()
                     .mapToLong(load -> load.sampledAt)
                     .min()
                     .orElse(Long.MAX_VALUE - SamplingPeriod.SECOND);
@@ -162,7 +162,7 @@ public final class LoadLog {
         var backlogs = new Gauge.Tally();
         for (var node : ring.nodes()) {
             var load = loadOf(node);
-            if (!sample(load)) {
+            if (!trySample(load)) {
                 sampleSoon(load);
             }
             load.last = null;
@@ -177,37 +177,41 @@ public final class LoadLog {
     }
 
     /** Ends a node's interval, and returns true, unless it would be shorter than a second. */
-    private boolean sample(NodeLoad load) {
+    private boolean trySample(NodeLoad load) {
         long nanos = clock.nanos() - load.sampledAt;
         if (nanos < SamplingPeriod.SECOND) {
             return false;
         }
         load.sampledAt += nanos;
         var interval = new Interval(load, ring.now().minusNanos(nanos), nanos);
-        var shown = load.shown;
+        var loggedPercent = load.loggedPercent;
         boolean hasChanged = false;
         for (int i = 0; i < RESOURCES.length; i++) {
             long total = load.node.demandNanos(RESOURCES[i]);
-            interval.percent[i] = 100.0 * Math.max(0, total - load.demand[i]) / nanos; // a new disk counts from 0
+            // The total decreases when a disk is replaced, because a new disk counts from 0.
+            interval.percent[i] = 100.0 * Math.max(0, total - load.demand[i]) / nanos;
             load.demand[i] = total;
-            if (Math.abs(Math.min(100, interval.percent[i]) - shown[i]) > SHOWN_TOLERANCE) {
-                shown[i] = Math.round(Math.min(100, interval.percent[i]));
+            if (Math.abs(Math.min(100, interval.percent[i]) - loggedPercent[i]) > LOGGING_TOLERANCE) {
+                loggedPercent[i] = Math.round(Math.min(100, interval.percent[i]));
                 hasChanged = true;
             }
         }
-        if (load.last == null || !load.last.absorb(interval)) {
+
+        boolean isMerged = load.last != null && load.last.tryMerge(interval);
+        if (!isMerged) {
             load.last = interval;
-            pending.add(interval);
+            pendingIntervals.add(interval);
         }
+
         if (hasChanged) {
             events.accept(new RunEvent.Utilization(
                     ring.now(),
                     load.node.id(),
                     TimeUnit.NANOSECONDS.toMillis(nanos),
-                    shown[0],
-                    shown[1],
-                    shown[2],
-                    shown[3]));
+                    loggedPercent[NodeResource.CPU.ordinal()],
+                    loggedPercent[NodeResource.DISK.ordinal()],
+                    loggedPercent[NodeResource.NETWORK_IN.ordinal()],
+                    loggedPercent[NodeResource.NETWORK_OUT.ordinal()]));
             sampleBacklogs(load);
         }
         return true;
@@ -225,36 +229,44 @@ public final class LoadLog {
 
     /** Adds a sample of the whole ring for each time at which the utilization of a node has changed. */
     private void fillGauges() {
-        pending.sort(Comparator.comparing(interval -> interval.from));
+        pendingIntervals.sort(Comparator.comparing(interval -> interval.from));
         for (int i = 0; i < RESOURCES.length; i++) {
-            var gauge = gauges.of(RESOURCES[i]);
-            var tally = tally(i);
-            for (int index = 0; index < pending.size(); index++) {
-                var interval = pending.get(index);
-                tally.replace(interval.load.node.id(), interval.load.inGauges[i], interval.percent[i]);
-                interval.load.inGauges[i] = interval.percent[i];
-                if (index + 1 == pending.size() || !pending.get(index + 1).from.equals(interval.from)) {
-                    tally = tally.isStale() ? tally(i) : tally;
-                    tally.addTo(gauge, interval.from);
-                }
+            fillGauge(i);
+        }
+        pendingIntervals.clear();
+    }
+
+    private void fillGauge(int resource) {
+        var gauge = gauges.of(RESOURCES[resource]);
+        var tally = tally(resource);
+        for (int i = 0; i < pendingIntervals.size(); i++) {
+            var interval = pendingIntervals.get(i);
+            var load = interval.load;
+            tally.replace(load.node.id(), load.percentInGauges[resource], interval.percent[resource]);
+            load.percentInGauges[resource] = interval.percent[resource];
+
+            boolean isLastAtThisTime = i + 1 == pendingIntervals.size()
+                    || !pendingIntervals.get(i + 1).from.equals(interval.from);
+            if (isLastAtThisTime) {
+                tally = tally.isStale() ? tally(resource) : tally;
+                tally.addTo(gauge, interval.from);
             }
         }
-        pending.clear();
     }
 
     private Gauge.Tally tally(int resource) {
         var tally = new Gauge.Tally();
-        byNode.forEach((node, load) -> tally.add(node, load.inGauges[resource]));
+        byNode.forEach((node, load) -> tally.add(node, load.percentInGauges[resource]));
         return tally;
     }
 
     /** Returns the utilization of a node's resource in its last interval, from 0 to 1. */
     double utilization(NodeId node, NodeResource resource) {
         var load = byNode.get(node);
-        return load == null ? 0 : load.shown[resource.ordinal()] / 100.0;
+        return load == null ? 0 : load.loggedPercent[resource.ordinal()] / 100.0;
     }
 
-    private List<Period> whole() {
+    private List<Period> wholeRun() {
         return Period.fromStart(ring.now());
     }
 
@@ -263,17 +275,19 @@ public final class LoadLog {
         var backlogs = new ArrayList<BacklogSize>();
         for (var backlog : NodeBacklog.values()) {
             var gauge = gauges.of(backlog);
-            gauge.peak(whole())
-                    .ifPresent(peak -> backlogs.add(new BacklogSize(
-                            backlog, (long) peak.highest(), peak.node().orElseThrow(), (long)
-                                    gauge.end(whole()).orElseThrow().highest())));
+            var peak = gauge.peak(wholeRun()).orElse(null);
+            if (peak != null) {
+                long endSize = (long) gauge.end(wholeRun()).orElseThrow().highest();
+                backlogs.add(new BacklogSize(
+                        backlog, (long) peak.highest(), peak.node().orElseThrow(), endSize));
+            }
         }
         return backlogs;
     }
 
     /** Returns one entry for each kind of resource, or none if the run was too short for a sample. */
     public List<ResourceUse> resources() {
-        return resources(whole());
+        return resources(wholeRun());
     }
 
     /** Returns the utilization in some periods. */
@@ -293,6 +307,7 @@ public final class LoadLog {
         return uses;
     }
 
+    /** Converts a percentage to a fraction with four decimal places. */
     private static double share(double percent) {
         return Math.round(percent * 100) / 1e4;
     }
@@ -301,32 +316,40 @@ public final class LoadLog {
     public List<Overload> overloads() {
         var overloads = new ArrayList<Overload>();
         for (var use : resources()) {
-            var gauge = gauges.of(use.resource());
-            var overloaded = new ArrayList<>(
-                    gauge.atLeast(SLIGHTLY_OVERLOADED, backgroundRates.atLeast(Double.MIN_VALUE, whole())));
-            overloaded.removeIf(period -> period.length().compareTo(SUSTAINED) < 0);
-            overloaded.addAll(gauge.atLeast(OVERLOADED, whole()));
-            var periods = Period.union(overloaded);
-            if (!periods.isEmpty() && use.saturated().compareTo(SUSTAINED) >= 0) {
-                var last = periods.get(periods.size() - 1);
-                var loaded = backgroundRates.atLeast(Double.MIN_VALUE, periods);
-                // The traffic may stop at the end of a period, so the last rate is the one just before that.
-                var beforeEnd = loaded.stream()
-                        .map(period -> new Period(period.from(), period.until().minusNanos(1)))
-                        .toList();
-                overloads.add(new Overload(
-                        use.resource(),
-                        use.node(),
-                        use.peak(),
-                        periods.get(0).from(),
-                        last.until(),
-                        highest(backgroundRates.peak(periods)),
-                        highest(backgroundRates.end(beforeEnd)),
-                        (long) highest(compactionBacklog.peak(periods)),
-                        highest(sstablesPerRead.peak(periods))));
+            var periods = overloadedPeriods(gauges.of(use.resource()));
+            if (!periods.isEmpty() && use.saturated().compareTo(MIN_OVERLOAD_TIME) >= 0) {
+                overloads.add(overloadIn(periods, use));
             }
         }
         return overloads;
+    }
+
+    private List<Period> overloadedPeriods(Gauge utilization) {
+        var periods = new ArrayList<>(utilization.atLeast(SLIGHTLY_OVERLOADED, periodsWithTraffic(wholeRun())));
+        periods.removeIf(period -> period.length().compareTo(MIN_OVERLOAD_TIME) < 0);
+        periods.addAll(utilization.atLeast(OVERLOADED, wholeRun()));
+        return Period.union(periods);
+    }
+
+    private List<Period> periodsWithTraffic(List<Period> periods) {
+        return backgroundRates.atLeast(Double.MIN_VALUE, periods);
+    }
+
+    private Overload overloadIn(List<Period> periods, ResourceUse use) {
+        // The traffic may stop at the end of a period, so the last rate is the one just before that.
+        var trafficPeriods = periodsWithTraffic(periods).stream()
+                .map(period -> new Period(period.from(), period.until().minusNanos(1)))
+                .toList();
+        return new Overload(
+                use.resource(),
+                use.node(),
+                use.peak(),
+                periods.get(0).from(),
+                periods.get(periods.size() - 1).until(),
+                highest(backgroundRates.peak(periods)),
+                highest(backgroundRates.end(trafficPeriods)),
+                (long) highest(compactionBacklog.peak(periods)),
+                highest(sstablesPerRead.peak(periods)));
     }
 
     private static double highest(Optional<Gauge.Sample> sample) {

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 
 /**
  * What the end of a process, or the loss of a disk, has destroyed on one node. The simulator reads the node's data
- * immediately before and after the event. A loss is a fact, and excuses nothing by itself. Immutable.
+ * immediately before and after the event. Each check decides whether a loss explains missing data. Immutable.
  *
  * @param blockedSince the start of the disk faults and pauses that may have held up the node's work until the event; the
  *     time of the event if there were none
@@ -56,9 +56,9 @@ public record Loss(
     public record Copy(Optional<Partition> before, Optional<Partition> after, boolean isOnAllOthers) {
         /** Returns whether the copy had a write, and no longer has it. An unreadable copy may have lost any write. */
         public boolean hasLost(Predicate<Partition> hasWrite) {
-            boolean had = before.isEmpty() || hasWrite.test(before.get());
-            boolean has = after.isPresent() && hasWrite.test(after.get());
-            return had && !has;
+            boolean hadWrite = before.isEmpty() || hasWrite.test(before.get());
+            boolean stillHasWrite = after.isPresent() && hasWrite.test(after.get());
+            return hadWrite && !stillHasWrite;
         }
     }
 

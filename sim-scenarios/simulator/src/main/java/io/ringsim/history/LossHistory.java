@@ -18,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -80,13 +81,13 @@ public final class LossHistory {
             // A periodic fsync is late by at most half a period.
             var syncTime = periodic.period().plus(periodic.period().dividedBy(2));
             var unsyncedSince = ring.now().minus(disk.faultHistory().oldestUnsynced(syncTime));
-            return () ->
-                    record(node, Loss.Kind.POWER_LOSS, blockedSince, unsyncedSince, before, disk.contents(partitions));
+            return () -> recordLoss(
+                    node, Loss.Kind.POWER_LOSS, blockedSince, unsyncedSince, before, disk.contents(partitions));
         }
         var before = disk.contents(List.of());
         boolean mayLoseHints =
                 shutdown == Shutdown.POWER_LOSS && !before.hints().isEmpty();
-        return () -> record(
+        return () -> recordLoss(
                 node,
                 Loss.Kind.STOP,
                 blockedSince,
@@ -113,52 +114,59 @@ public final class LossHistory {
                 node.id(), Loss.Kind.DISK_LOSS, now, now, now, new TreeMap<>(), new TreeSet<>(), hints, List.of()));
     }
 
-    private void record(
+    private void recordLoss(
             NodeInspector node,
             Loss.Kind kind,
             Duration blockedSince,
             Duration unsyncedSince,
             NodeData before,
             NodeData after) {
-        var copies = new TreeMap<PartitionId, Loss.Copy>();
-        before.partitions().forEach((partition, had) -> {
-            var has = after.partitions().getOrDefault(partition, Optional.empty());
-            if (had.isEmpty() || !had.equals(has)) {
-                boolean isOnAllOthers = had.isPresent() && isOnAllOthers(node, partition, had.get());
-                copies.put(partition, new Loss.Copy(had, has, isOnAllOthers));
-            }
-        });
         var lostHints = new LinkedHashSet<>(before.hints());
         after.hints().forEach(lostHints::remove);
         var lostPaxosState = new TreeSet<Key>();
         before.paxos().stream()
                 .filter(state -> !after.paxos().contains(state))
                 .forEach(state -> lostPaxosState.add(state.key()));
+
         losses.add(new Loss(
                 node.id(),
                 kind,
                 ring.now(),
                 blockedSince,
                 unsyncedSince,
-                copies,
+                changedCopies(node, before, after),
                 lostPaxosState,
                 List.copyOf(lostHints),
                 after.hints()));
     }
 
+    /** Returns the node's copies of the partitions that were unreadable before the event, or that the event has changed. */
+    private SortedMap<PartitionId, Loss.Copy> changedCopies(NodeInspector node, NodeData before, NodeData after) {
+        var copies = new TreeMap<PartitionId, Loss.Copy>();
+        before.partitions().forEach((partition, oldCopy) -> {
+            var newCopy = after.partitions().getOrDefault(partition, Optional.empty());
+            if (oldCopy.isEmpty() || !oldCopy.equals(newCopy)) {
+                boolean isOnAllOthers = oldCopy.isPresent() && isOnAllOthers(node, partition, oldCopy.get());
+                copies.put(partition, new Loss.Copy(oldCopy, newCopy, isOnAllOthers));
+            }
+        });
+        return copies;
+    }
+
     /** Returns whether the other replicas are a quorum in other processes, and each has everything that a node had. */
     private boolean isOnAllOthers(NodeInspector node, PartitionId partition, Partition localCopy) {
-        var others = new ArrayList<>(rings.replicas(partition));
-        others.remove(node.id());
-        int inDatacenter = 0;
-        for (var id : others) {
+        var otherReplicas = new ArrayList<>(rings.replicas(partition));
+        otherReplicas.remove(node.id());
+        int localReplicaCount = 0;
+        for (var id : otherReplicas) {
             var other = ring.node(id);
             if (node.sharingProcess().contains(other) || !((RowsNodeDisk) other.disk()).serves(partition, localCopy)) {
                 return false;
             }
-            inDatacenter += other.location().datacenter().equals(node.location().datacenter()) ? 1 : 0;
+            localReplicaCount +=
+                    other.location().datacenter().equals(node.location().datacenter()) ? 1 : 0;
         }
         // A single other replica is no quorum, of the ring or of the datacenter.
-        return others.size() > 1 && inDatacenter != 1;
+        return otherReplicas.size() > 1 && localReplicaCount != 1;
     }
 }

@@ -21,11 +21,13 @@ import java.util.function.ToIntFunction;
  * time, with the request that it streams for.
  */
 public final class NodeEventTranslator {
+    private static final int NO_OPERATION_ID = 0;
+
     private NodeEventTranslator() {}
 
     /** Translates an event, unless it is the initiator's second copy of a stream event or has no counterpart. */
     public static Optional<RunEvent> translate(Duration at, Node.Event event) {
-        return streamingFor(event).isPresent() ? Optional.empty() : translate(at, event, request -> 0);
+        return streamingFor(event).isPresent() ? Optional.empty() : translate(at, event, request -> NO_OPERATION_ID);
     }
 
     /**
@@ -41,41 +43,51 @@ public final class NodeEventTranslator {
             return Optional.empty(); // the change to DRAINED follows
         }
         if (event instanceof Node.Streamed streamed) {
-            return stream(at, streamed.node(), "", () -> 0, streamed.event());
+            return translateStreamEvent(at, streamed.node(), "", () -> NO_OPERATION_ID, streamed.event());
         }
-        if (event instanceof Node.StreamedForPeer part) {
-            var request = part.request();
-            return stream(
-                    at, part.node(), request.nodetoolName(), () -> operationIds.applyAsInt(request), part.event());
+        if (event instanceof Node.StreamedForPeer peerStream) {
+            var request = peerStream.request();
+            return translateStreamEvent(
+                    at,
+                    peerStream.node(),
+                    request.nodetoolName(),
+                    () -> operationIds.applyAsInt(request),
+                    peerStream.event());
         }
-        var moved = (Node.OperationProgressed) event;
-        if (moved.event() instanceof Operation.Step step) {
-            return Optional.of(new RunEvent.StepReached(at, moved.node(), moved.operation(), step.text()));
+        return translateProgress(at, (Node.OperationProgressed) event, operationIds);
+    }
+
+    private static Optional<RunEvent> translateProgress(
+            Duration at, Node.OperationProgressed progress, ToIntFunction<Request> operationIds) {
+        if (progress.event() instanceof Operation.Step step) {
+            return Optional.of(new RunEvent.StepReached(at, progress.node(), progress.operation(), step.text()));
         }
-        if (moved.event() instanceof Operation.Ended ended) {
+        if (progress.event() instanceof Operation.Ended ended) {
             var outcome = ended.outcome();
             return Optional.of(new RunEvent.OperationEnded(
-                    at, moved.node(), moved.operation(), Expectation.Outcome.of(outcome), outcome.reason(), 0));
+                    at,
+                    progress.node(),
+                    progress.operation(),
+                    Expectation.Outcome.of(outcome),
+                    outcome.reason(),
+                    NO_OPERATION_ID));
         }
-        return moved.event() instanceof Operation.Streaming streaming
-                ? stream(
-                        at,
-                        moved.node(),
-                        moved.operation(),
-                        () -> operationIds.applyAsInt(moved.request()),
-                        streaming.event())
-                : Optional.empty();
+        if (progress.event() instanceof Operation.Streaming streaming) {
+            IntSupplier operationId = () -> operationIds.applyAsInt(progress.request());
+            return translateStreamEvent(at, progress.node(), progress.operation(), operationId, streaming.event());
+        }
+        return Optional.empty();
     }
 
     /** Returns the request, if the event is the initiator's second copy of a stream event. */
     static Optional<Request> streamingFor(Node.Event event) {
-        if (event instanceof Node.OperationProgressed moved && moved.event() instanceof Operation.Streaming) {
-            return Optional.of(moved.request());
+        if (event instanceof Node.OperationProgressed progress && progress.event() instanceof Operation.Streaming) {
+            return Optional.of(progress.request());
         }
-        return event instanceof Node.StreamedForPeer part ? Optional.of(part.request()) : Optional.empty();
+        return event instanceof Node.StreamedForPeer peerStream ? Optional.of(peerStream.request()) : Optional.empty();
     }
 
-    private static Optional<RunEvent> stream(
+    private static Optional<RunEvent> translateStreamEvent(
             Duration at, NodeId node, String operation, IntSupplier operationId, RangeStreamer.Event event) {
         if (event instanceof RangeStreamer.Progress file) {
             return Optional.of(new RunEvent.FileProgressed(

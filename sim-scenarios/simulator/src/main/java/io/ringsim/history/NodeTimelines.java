@@ -21,29 +21,30 @@ public final class NodeTimelines {
      */
     private record Entry(Duration at, Optional<Node.State> state, Optional<Duration> roleSince) {
         NodeRole role() {
-            return roleOf(state);
+            return state.map(running -> NodeRole.of(running.mode())).orElse(NodeRole.STOPPED);
+        }
+
+        boolean hasRoleFromBefore(Duration time) {
+            return roleSince.isEmpty() || roleSince.get().compareTo(time) < 0;
         }
     }
 
     private final SortedMap<NodeId, List<Entry>> entries = new TreeMap<>();
 
-    private static NodeRole roleOf(Optional<Node.State> state) {
-        return state.map(running -> NodeRole.of(running.mode())).orElse(NodeRole.STOPPED);
-    }
-
     /** Records the state of a node that has been running since before the workload started, or a change of it. */
     void record(Duration now, Node.State state) {
-        add(state.node(), now, Optional.of(state));
+        var role = NodeRole.of(state.mode());
+        var roleSince = last(state.node()).flatMap(last -> last.role() == role ? last.roleSince() : Optional.of(now));
+        append(state.node(), new Entry(now, Optional.of(state), roleSince));
     }
 
     /** Records that the node has no process, or that a new process has not reported its state yet. */
     void stopped(Duration now, NodeId node) {
-        entries.computeIfAbsent(node, any -> new ArrayList<>()).add(new Entry(now, Optional.empty(), Optional.of(now)));
+        append(node, new Entry(now, Optional.empty(), Optional.of(now)));
     }
 
-    private void add(NodeId node, Duration now, Optional<Node.State> state) {
-        var since = last(node).flatMap(last -> last.role() == roleOf(state) ? last.roleSince() : Optional.of(now));
-        entries.computeIfAbsent(node, any -> new ArrayList<>()).add(new Entry(now, state, since));
+    private void append(NodeId node, Entry entry) {
+        entries.computeIfAbsent(node, any -> new ArrayList<>()).add(entry);
     }
 
     private Optional<Entry> last(NodeId node) {
@@ -52,11 +53,7 @@ public final class NodeTimelines {
 
     /** Returns the node's role if it has had only one from the given time until now. */
     public Optional<NodeRole> roleSince(NodeId node, Duration time) {
-        return last(node)
-                .filter(last -> last.roleSince()
-                        .filter(since -> since.compareTo(time) >= 0)
-                        .isEmpty())
-                .map(Entry::role);
+        return last(node).filter(entry -> entry.hasRoleFromBefore(time)).map(Entry::role);
     }
 
     /** Returns the states that the node has had from the given time until now, newest first. */

@@ -25,22 +25,24 @@ final class OpenSession {
 
     long sent;
     long received;
-    /** The number of sessions that have started; {@code over} counts those that have ended. */
+
+    /** The number of sessions that have started. */
     int begun = 1;
 
+    /** The number of sessions that have ended. */
     int over;
 
     /**
-     * The transfer offset of each file. For the file in {@code last}, the offset is in {@code reached}, because the next
+     * The transfer offset of each file. For the file in {@code currentFile}, the offset is in {@code currentOffset}, because the next
      * chunk almost always belongs to it.
      */
-    private final Map<FileTransfer, Long> files = new LinkedHashMap<>();
+    private final Map<FileTransfer, Long> offsets = new LinkedHashMap<>();
 
     /** The bytes that the node has reported for each file, by direction and name. */
-    private final Map<String, Long> reported = new LinkedHashMap<>();
+    private final Map<String, Long> reportedBytes = new LinkedHashMap<>();
 
-    private @Nullable FileTransfer last;
-    private long reached;
+    private @Nullable FileTransfer currentFile;
+    private long currentOffset;
 
     OpenSession(RunEvent.SessionPrepared start) {
         this.start = start;
@@ -50,36 +52,40 @@ final class OpenSession {
     }
 
     void add(RunEvent.FileProgressed file) {
-        var before = reported.put(file.direction() + file.file(), file.bytes());
-        count(file.at(), file.direction() == Direction.SENT, file.bytes() - (before == null ? 0 : before));
+        var previousBytes = reportedBytes.put(file.direction() + file.file(), file.bytes());
+        addProgress(
+                file.at(),
+                file.direction() == Direction.SENT,
+                file.bytes() - (previousBytes == null ? 0 : previousBytes));
     }
 
     void add(Duration now, NodeId from, Chunk chunk) {
         var file = new FileTransfer(from, chunk.table(), chunk.session().index(), chunk.sequence());
-        reach(now, file, chunk.offset() + chunk.length());
+        advanceTo(now, file, chunk.offset() + chunk.length());
     }
 
     /** Rewinds the progress of a damaged file to the offset from which it is retried. */
     void rewind(Duration now, NodeId from, Retry retry) {
-        reach(now, new FileTransfer(from, retry.table(), retry.session().index(), retry.sequence()), retry.offset());
+        advanceTo(
+                now, new FileTransfer(from, retry.table(), retry.session().index(), retry.sequence()), retry.offset());
     }
 
-    private void reach(Duration now, FileTransfer file, long end) {
-        if (!file.equals(last)) {
-            if (last != null) {
-                files.put(last, reached);
+    private void advanceTo(Duration now, FileTransfer file, long end) {
+        if (!file.equals(currentFile)) {
+            if (currentFile != null) {
+                offsets.put(currentFile, currentOffset);
             }
-            last = file;
-            reached = files.getOrDefault(file, 0L);
+            currentFile = file;
+            currentOffset = offsets.getOrDefault(file, 0L);
         }
-        long newBytes = end - reached;
-        reached = end;
-        count(now, file.from().equals(start.node()), newBytes);
+        long newBytes = end - currentOffset;
+        currentOffset = end;
+        addProgress(now, file.from().equals(start.node()), newBytes);
     }
 
-    private void count(Duration now, boolean isOut, long bytes) {
-        sent += isOut ? bytes : 0;
-        received += isOut ? 0 : bytes;
+    private void addProgress(Duration now, boolean isOutbound, long bytes) {
+        sent += isOutbound ? bytes : 0;
+        received += isOutbound ? 0 : bytes;
         curve.add(now.toMillis(), sent + received);
     }
 }

@@ -59,15 +59,15 @@ public record OperationFacts(
      */
     public static List<List<OperationFacts>> byOperation(List<OperationFacts> allAttempts) {
         var groups = new ArrayList<List<OperationFacts>>();
-        var latest = new HashMap<String, List<OperationFacts>>();
-        for (var facts : allAttempts.stream()
-                .sorted(Comparator.comparingInt(OperationFacts::index))
-                .toList()) {
-            var attempts = latest.get(facts.operation.toString());
+        var latestGroups = new HashMap<String, List<OperationFacts>>();
+        var attemptsByStart = new ArrayList<>(allAttempts);
+        attemptsByStart.sort(Comparator.comparingInt(OperationFacts::index));
+        for (var facts : attemptsByStart) {
+            var attempts = latestGroups.get(facts.operation.toString());
             if (attempts == null || !facts.repeats(attempts.get(attempts.size() - 1))) {
                 attempts = new ArrayList<>();
                 groups.add(attempts);
-                latest.put(facts.operation.toString(), attempts);
+                latestGroups.put(facts.operation.toString(), attempts);
             }
             attempts.add(facts);
         }

@@ -29,15 +29,15 @@ import java.util.function.ToLongFunction;
  * when its operation completes, because the nodes learn of it at different times. Not thread-safe.
  */
 public final class OperationLog {
-    private record Start(int index, Topology before, long data, long nanos) {}
+    private record Start(int index, Topology before, long dataBytes, long nanos) {}
 
     private final RingInspector ring;
     private final Consumer<OperationFacts> listener;
-    private final Map<TrackedOperation, Start> open = new LinkedHashMap<>();
+    private final Map<TrackedOperation, Start> runningOperations = new LinkedHashMap<>();
     private final Map<TrackedOperation, Step> steps = new HashMap<>();
     private final List<OperationFacts> ended = new ArrayList<>();
-    private Optional<Topology> first = Optional.empty();
-    private Optional<Topology> latest = Optional.empty();
+    private Optional<Topology> initialTopology = Optional.empty();
+    private Optional<Topology> latestTopology = Optional.empty();
 
     OperationLog(RingInspector ring, Consumer<OperationFacts> listener) {
         this.ring = ring;
@@ -45,13 +45,17 @@ public final class OperationLog {
     }
 
     void onStarted(TrackedOperation operation, int index) {
-        var before = withLiveness(latest.orElseGet(
+        var before = withLiveness(latestTopology.orElseGet(
                 () -> new Topology(ring.design().ring(), ring.design().keyspaces(), List.of())));
-        first = first.or(() -> Optional.of(before));
-        latest = Optional.of(before);
-        open.put(
+        initialTopology = initialTopology.or(() -> Optional.of(before));
+        latestTopology = Optional.of(before);
+        runningOperations.put(
                 operation,
-                new Start(index, before, dataOf(operation.node()), ring.clock().nanos()));
+                new Start(
+                        index,
+                        before,
+                        dataBytesOf(operation.node()),
+                        ring.clock().nanos()));
     }
 
     /** Records the step that has requested an operation, or has found it running. */
@@ -60,12 +64,19 @@ public final class OperationLog {
     }
 
     void onEnded(TrackedOperation operation) {
-        var start = open.remove(operation);
+        var start = runningOperations.remove(operation);
         if (start == null) {
             return;
         }
-        var after = withLiveness(changedBy(operation, latest.orElseThrow()));
-        latest = Optional.of(after);
+        var after = withLiveness(changedBy(operation, latestTopology.orElseThrow()));
+        latestTopology = Optional.of(after);
+
+        var facts = factsOf(operation, start, after);
+        ended.add(facts);
+        listener.accept(facts);
+    }
+
+    private OperationFacts factsOf(TrackedOperation operation, Start start, Topology after) {
         var emptySources = emptySourcesOf(operation, start.before(), after);
         var risks = new ArrayList<>(Risks.ofOperation(operation, start.before(), after, ring));
         emptySources.ifPresent(sources -> risks.add(new Warning(
@@ -75,24 +86,25 @@ public final class OperationLog {
                 (double) sources.missed(),
                 sources.describe(),
                 "")));
-        var used = new TreeSet<>(after.ring().nodes());
+
+        var affectedNodes = new TreeSet<>(after.ring().nodes());
         if (!operation.isCompleted()) {
-            used.add(operation.node());
+            affectedNodes.add(operation.node());
         }
-        var facts = new OperationFacts(
+
+        return new OperationFacts(
                 start.index(),
                 operation,
                 Optional.ofNullable(steps.get(operation)),
                 start.before(),
                 after,
-                fullest(used, node -> peakOf(node, operation, start)),
-                fullest(after.ring().nodes(), node -> node.sizedDisk().usage().data()),
-                Math.max(0, start.data() - dataOf(operation.node())),
+                fullestDisk(affectedNodes, node -> peakOf(node, operation, start)),
+                fullestDisk(
+                        after.ring().nodes(), node -> node.sizedDisk().usage().data()),
+                Math.max(0, start.dataBytes() - dataBytesOf(operation.node())),
                 emptySources,
                 operation.is(Alter.class) ? RepairSpace.shortages(ring, start.before(), after) : List.of(),
                 risks);
-        ended.add(facts);
-        listener.accept(facts);
     }
 
     private Optional<EmptySources> emptySourcesOf(TrackedOperation operation, Topology before, Topology after) {
@@ -121,14 +133,18 @@ public final class OperationLog {
     private Topology withLiveness(Topology topology) {
         var down = new TreeSet<NodeId>();
         for (var node : ring.nodes()) {
-            if (topology.ring().isMember(node.id()) && (!node.isRunning() || node.mode() == Mode.DRAINED)) {
+            if (topology.ring().isMember(node.id()) && isDown(node)) {
                 down.add(node.id());
             }
         }
         return topology.withDown(down);
     }
 
-    private Optional<OperationFacts.Disk> fullest(Collection<NodeId> nodes, ToLongFunction<NodeInspector> bytes) {
+    private static boolean isDown(NodeInspector node) {
+        return !node.isRunning() || node.mode() == Mode.DRAINED;
+    }
+
+    private Optional<OperationFacts.Disk> fullestDisk(Collection<NodeId> nodes, ToLongFunction<NodeInspector> bytes) {
         return nodes.stream()
                 .flatMap(node -> ring.find(node).stream())
                 .map(node -> new OperationFacts.Disk(node.id(), bytes.applyAsLong(node), node.capacity()))
@@ -145,7 +161,7 @@ public final class OperationLog {
     }
 
     /** Tables with rows do not count, because reading their size would open their files. */
-    private long dataOf(NodeId id) {
+    private long dataBytesOf(NodeId id) {
         var store = ring.find(id).map(node -> node.sizedDisk().store()).orElse(SizedStore.EMPTY);
         return ring.design().tables().stream()
                 .flatMap(table -> store.table(table.id()).sstables().stream())
@@ -155,8 +171,11 @@ public final class OperationLog {
 
     /** Records the operations that are still running, and returns the risks of all operations and of their result. */
     public List<Warning> conclude() {
-        List.copyOf(open.keySet()).forEach(this::onEnded);
-        var last = OperationFacts.byOperation(ended).stream().map(attempts -> attempts.get(attempts.size() - 1));
-        return first.isEmpty() ? List.of() : Risks.of(last.toList(), first.get(), latest.orElseThrow());
+        List.copyOf(runningOperations.keySet()).forEach(this::onEnded);
+        var lastAttempts =
+                OperationFacts.byOperation(ended).stream().map(attempts -> attempts.get(attempts.size() - 1));
+        return initialTopology.isEmpty()
+                ? List.of()
+                : Risks.of(lastAttempts.toList(), initialTopology.get(), latestTopology.orElseThrow());
     }
 }

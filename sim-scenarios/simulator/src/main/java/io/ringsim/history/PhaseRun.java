@@ -28,7 +28,10 @@ public record PhaseRun(
     /** The minute in which declared traffic had its highest error rate, or else its highest p99. */
     public record WorstMinute(Duration from, RequestStats clients) {}
 
-    /** A utilization is a mean over a second, and lags by another. That time next to the change is neither before nor after. */
+    /**
+     * The time next to the change that is left out of the utilizations before and after it. A utilization is a mean over one
+     * second, and lags by another.
+     */
     private static final Duration MARGIN = Duration.ofSeconds(2);
 
     public PhaseRun {
@@ -38,13 +41,20 @@ public record PhaseRun(
     /** Returns the results of a phase. */
     public static PhaseRun of(
             Phase phase, Period period, Measurements run, LoadLog load, Optional<OperationFacts.Disk> fullestDisk) {
-        var measured = switch (period.length().compareTo(MARGIN) > 0 ? phase : Phase.THROUGHOUT) {
+        var resources =
+                load.resources(period.length().toSeconds() > 0 ? List.of(withoutMargin(phase, period)) : List.of());
+        return new PhaseRun(phase, period.from(), period.until(), run.requestsIn(period), resources, fullestDisk);
+    }
+
+    private static Period withoutMargin(Phase phase, Period period) {
+        if (period.length().compareTo(MARGIN) <= 0) {
+            return period;
+        }
+        return switch (phase) {
             case BEFORE -> new Period(period.from(), period.until().minus(MARGIN));
             case AFTER -> new Period(period.from().plus(MARGIN), period.until());
             case DURING, THROUGHOUT -> period;
         };
-        var resources = load.resources(period.length().toSeconds() > 0 ? List.of(measured) : List.of());
-        return new PhaseRun(phase, period.from(), period.until(), run.requestsIn(period), resources, fullestDisk);
     }
 
     /** Returns the resource with the highest peak; empty if the run was too short for a sample. */

@@ -22,10 +22,10 @@ public record RepairSpace(NodeId node, long missing, long streamed, long free) {
     /** Returns the nodes that have less free space than they will receive, in the order of their names. */
     static List<RepairSpace> shortages(RingInspector ring, Topology before, Topology after) {
         var needs = new TreeMap<NodeId, RepairSpace>();
-        for (var later : after.userKeyspaces()) {
-            for (var earlier : before.userKeyspaces()) {
-                if (earlier.name().equals(later.name())) {
-                    ofKeyspace(ring, after, earlier, later)
+        for (var newKeyspace : after.userKeyspaces()) {
+            for (var oldKeyspace : before.userKeyspaces()) {
+                if (oldKeyspace.name().equals(newKeyspace.name())) {
+                    ofKeyspace(ring, after, oldKeyspace, newKeyspace)
                             .forEach(need -> needs.merge(need.node(), need, RepairSpace::plus));
                 }
             }
@@ -34,24 +34,25 @@ public record RepairSpace(NodeId node, long missing, long streamed, long free) {
     }
 
     private static List<RepairSpace> ofKeyspace(
-            RingInspector ring, Topology topology, Keyspace earlier, Keyspace later) {
-        var owned = topology.ownership(earlier);
-        double replicas =
-                owned.values().stream().mapToDouble(Double::doubleValue).sum();
-        long total = 0;
+            RingInspector ring, Topology topology, Keyspace oldKeyspace, Keyspace newKeyspace) {
+        var oldShares = topology.ownership(oldKeyspace);
+        double replicationFactor =
+                oldShares.values().stream().mapToDouble(Double::doubleValue).sum();
+        long totalBytes = 0;
         for (var node : topology.ring().nodes()) {
-            var tables = ring.node(node).sizedDisk().store().tablesOf(earlier.name());
-            total += tables.stream().mapToLong(SizedTable::bytes).sum();
+            var tables = ring.node(node).sizedDisk().store().tablesOf(oldKeyspace.name());
+            totalBytes += tables.stream().mapToLong(SizedTable::bytes).sum();
         }
+
         var needs = new ArrayList<RepairSpace>();
-        for (var entry : topology.ownership(later).entrySet()) {
+        for (var entry : topology.ownership(newKeyspace).entrySet()) {
             var node = ring.node(entry.getKey());
-            double share = owned.getOrDefault(node.id(), 0.0);
-            long copies = Math.round(total * (entry.getValue() - share));
-            if (copies > 0 && node.capacity().isPresent()) {
-                long missing = Math.round(copies / Math.max(1, replicas));
+            double oldShare = oldShares.getOrDefault(node.id(), 0.0);
+            long streamedBytes = Math.round(totalBytes * (entry.getValue() - oldShare));
+            if (streamedBytes > 0 && node.capacity().isPresent()) {
+                long missing = Math.round(streamedBytes / Math.max(1, replicationFactor));
                 long free = node.capacity().get() - node.sizedDisk().usage().data();
-                needs.add(new RepairSpace(node.id(), missing, copies, free));
+                needs.add(new RepairSpace(node.id(), missing, streamedBytes, free));
             }
         }
         return needs;

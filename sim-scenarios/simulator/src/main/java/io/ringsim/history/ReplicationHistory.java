@@ -38,30 +38,34 @@ public final class ReplicationHistory {
     }
 
     /** The period that each node has reached, by keyspace. */
-    private final Map<NodeId, SortedMap<String, Period>> reached = new HashMap<>();
+    private final Map<NodeId, SortedMap<String, Period>> periodsByNode = new HashMap<>();
 
     /** The periods of each keyspace, by the version of its definition. */
     private final Map<String, NavigableMap<Integer, Period>> periods = new HashMap<>();
 
-    private final List<Keyspace> declared;
+    private final List<Keyspace> declaredKeyspaces;
 
-    ReplicationHistory(List<Keyspace> declared) {
-        this.declared = declared;
+    ReplicationHistory(List<Keyspace> declaredKeyspaces) {
+        this.declaredKeyspaces = declaredKeyspaces;
     }
 
-    /** A keyspace that a step creates is replicated like the first one. */
     private NavigableMap<Integer, Period> periodsOf(String keyspace) {
-        return periods.computeIfAbsent(keyspace, name -> {
-            var first = declared.stream()
-                    .filter(candidate -> candidate.name().equals(name))
-                    .findFirst()
-                    .orElse(declared.get(0));
-            return new TreeMap<>(Collections.singletonMap(0, new Period(first.replication(), Duration.ZERO)));
-        });
+        return periods.computeIfAbsent(
+                keyspace,
+                name -> new TreeMap<>(Collections.singletonMap(0, new Period(initialStrategy(name), Duration.ZERO))));
     }
 
-    private SortedMap<String, Period> reachedBy(NodeId node) {
-        return reached.computeIfAbsent(node, any -> new TreeMap<>());
+    /** A keyspace that a step creates is replicated like the first declared one. */
+    private ReplicationStrategy initialStrategy(String keyspace) {
+        return declaredKeyspaces.stream()
+                .filter(candidate -> candidate.name().equals(keyspace))
+                .findFirst()
+                .orElse(declaredKeyspaces.get(0))
+                .replication();
+    }
+
+    private SortedMap<String, Period> periodsOfNode(NodeId node) {
+        return periodsByNode.computeIfAbsent(node, any -> new TreeMap<>());
     }
 
     /**
@@ -70,7 +74,7 @@ public final class ReplicationHistory {
      * @param schema the entries of the node's schema; empty if the node does not serve clients
      */
     void record(Duration at, NodeId node, List<Schema.Entry> schema) {
-        for (var period : reachedBy(node).values()) {
+        for (var period : periodsOfNode(node).values()) {
             if (period.users.remove(node)) {
                 period.until = at;
             }
@@ -84,7 +88,7 @@ public final class ReplicationHistory {
                 }
                 var period = byVersion.computeIfAbsent(entry.version(), any -> new Period(keyspace.replication(), at));
                 period.users.add(node);
-                reachedBy(node).put(keyspace.name(), period);
+                periodsOfNode(node).put(keyspace.name(), period);
             }
         }
     }
@@ -135,7 +139,7 @@ public final class ReplicationHistory {
 
     /** Returns the last strategy that a node had while it served clients, or else the first. */
     ReplicationStrategy on(NodeId node, String keyspace) {
-        return reachedBy(node)
+        return periodsOfNode(node)
                 .getOrDefault(keyspace, periodsOf(keyspace).firstEntry().getValue())
                 .strategy;
     }

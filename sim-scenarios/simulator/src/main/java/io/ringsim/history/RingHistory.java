@@ -29,7 +29,8 @@ import java.util.TreeMap;
 
 /**
  * The sequence of token rings of a run, when each node learned of them, and what the operations between them did not
- * stream. The views of a large ring take much memory, so until the first client it has only modes and processes. Not thread-safe.
+ * stream. The views of a large ring take much memory, so only modes and processes are recorded until {@link #watch} is
+ * called for the first client. Not thread-safe.
  */
 public final class RingHistory implements RingViews {
     /** A change of the members or their tokens, at the time when the first node saw it. */
@@ -50,16 +51,16 @@ public final class RingHistory implements RingViews {
      *
      * @param changes the number of changes that the view includes
      */
-    private record Seen(RingView view, int changes) {}
+    private record NodeView(RingView view, int changes) {}
 
     private final RingInspector ring;
-    private final Seen initial;
+    private final NodeView initialView;
     private final List<Change> changes = new ArrayList<>();
     private final List<Report> reports = new ArrayList<>();
     private final List<Refill> refills = new ArrayList<>();
     private final NodeTimelines timelines = new NodeTimelines();
     private final ReplicationHistory replications;
-    private final SortedMap<NodeId, Seen> current = new TreeMap<>();
+    private final SortedMap<NodeId, NodeView> viewsByNode = new TreeMap<>();
     private final SortedMap<NodeId, Duration> lastLearned = new TreeMap<>();
 
     private final IdentityHashMap<TokenRing, NaiveReplicas> placements = new IdentityHashMap<>();
@@ -68,27 +69,28 @@ public final class RingHistory implements RingViews {
     RingHistory(RingInspector ring) {
         this.ring = ring;
         this.replications = new ReplicationHistory(ring.design().keyspaces());
-        this.initial = new Seen(RingView.of(ring.design().ring()), 0);
+        this.initialView = new NodeView(RingView.of(ring.design().ring()), 0);
     }
 
     /** Starts to record every state of every node. Only the first call has an effect. */
     public void watch() {
-        if (!isWatching) {
-            isWatching = true;
-            // The current states date from before this instant, so no older state counts for a request that is sent
-            // now.
-            var before = ring.now().minusNanos(1);
-            ring.nodes().forEach(node -> ring.peek(node).ifPresent(state -> record(before, state)));
-            ring.observeStates(state -> record(ring.now(), state));
+        if (isWatching) {
+            return;
         }
+        isWatching = true;
+
+        // The current states are backdated, so that no older state counts for a request that is sent now.
+        var justBeforeNow = ring.now().minusNanos(1);
+        ring.nodes().forEach(node -> ring.peek(node).ifPresent(state -> recordState(justBeforeNow, state)));
+        ring.observeStates(state -> recordState(ring.now(), state));
     }
 
-    private void record(Duration at, Node.State state) {
+    private void recordState(Duration at, Node.State state) {
         timelines.record(at, state);
         boolean isServing = NodeRole.of(state.mode()) == NodeRole.SERVING;
         replications.record(at, state.node(), isServing ? state.schema().entries() : List.of());
         if (isServing) {
-            record(at, state.node(), state.knowledge().view());
+            recordView(at, state.node(), state.knowledge().view());
         }
     }
 
@@ -104,11 +106,12 @@ public final class RingHistory implements RingViews {
     }
 
     /** Records a node's view. A token ring that no node has seen before is a new change. */
-    private void record(Duration at, NodeId node, RingView view) {
-        var before = current.get(node);
+    private void recordView(Duration at, NodeId node, RingView view) {
+        var before = viewsByNode.get(node);
         if (before != null && before.view().equals(view)) {
             return;
         }
+
         int index = before == null ? 0 : before.changes();
         while (index <= changes.size() && !ringAfter(index).equals(view.ring())) {
             index++;
@@ -118,7 +121,8 @@ public final class RingHistory implements RingViews {
         } else if (index > changes.size()) {
             changes.add(new Change(at, latest(), view.ring()));
         }
-        current.put(node, new Seen(view, index));
+
+        viewsByNode.put(node, new NodeView(view, index));
         if (before == null || !before.view().ring().equals(view.ring())) {
             lastLearned.put(node, at);
         }
@@ -128,37 +132,48 @@ public final class RingHistory implements RingViews {
     private boolean isIncomplete(RingView view) {
         return latest().nodes().stream()
                 .filter(member -> !view.ring().isMember(member))
-                .anyMatch(unknown -> ring.operations().stream()
-                        .noneMatch(operation -> operation.movesRanges()
-                                && (operation.node().equals(unknown)
-                                        || operation.dead().equals(Optional.of(unknown)))));
+                .anyMatch(member -> !isSubjectOfRangeMovement(member));
+    }
+
+    private boolean isSubjectOfRangeMovement(NodeId node) {
+        return ring.operations().stream()
+                .filter(operation -> operation.movesRanges())
+                .anyMatch(operation ->
+                        operation.node().equals(node) || operation.dead().equals(Optional.of(node)));
     }
 
     private TokenRing ringAfter(int count) {
-        return count == 0 ? initial.view().ring() : changes.get(count - 1).after();
+        return count == 0 ? initialView.view().ring() : changes.get(count - 1).after();
     }
 
     void onProgress(Node.OperationProgressed progress) {
         if (progress.event() instanceof Operation.Step step) {
-            report(step.missing(), progress.request());
+            addReports(step.missing(), progress.request());
         } else if (progress.event() instanceof Operation.Ended ended
-                && ended.outcome() instanceof Operation.Completed completed
-                && progress.request().kind().has(Effect.STREAMS_GAINED_RANGES)) {
-            report(
-                    completed.missing().stream()
-                            .filter(data ->
-                                    reports.stream().map(Report::missing).noneMatch(data::equals))
-                            .toList(),
-                    progress.request());
-        } else if (progress.request() instanceof Rebuild
-                && progress.event() instanceof Operation.Streaming streaming
-                && streaming.event() instanceof RangeStreamer.Prepared prepared
-                && refills.stream().noneMatch(refill -> refill.plan().equals(prepared.plan()))) {
-            refills.add(new Refill(ring.now(), latest(), progress.node(), prepared.plan()));
+                && ended.outcome() instanceof Operation.Completed completed) {
+            onCompleted(progress.request(), completed);
+        } else if (progress.event() instanceof Operation.Streaming streaming
+                && streaming.event() instanceof RangeStreamer.Prepared prepared) {
+            onSessionPrepared(progress, prepared.plan());
         }
     }
 
-    private void report(List<MissingData> missing, Request request) {
+    private void onCompleted(Request request, Operation.Completed completed) {
+        if (request.kind().has(Effect.STREAMS_GAINED_RANGES)) {
+            var unreported = new ArrayList<>(completed.missing());
+            unreported.removeAll(reports.stream().map(Report::missing).toList());
+            addReports(unreported, request);
+        }
+    }
+
+    private void onSessionPrepared(Node.OperationProgressed progress, String plan) {
+        if (progress.request() instanceof Rebuild
+                && refills.stream().noneMatch(refill -> refill.plan().equals(plan))) {
+            refills.add(new Refill(ring.now(), latest(), progress.node(), plan));
+        }
+    }
+
+    private void addReports(List<MissingData> missing, Request request) {
         missing.forEach(data -> reports.add(new Report(ring.now(), latest(), data, request.dead())));
     }
 
@@ -169,12 +184,12 @@ public final class RingHistory implements RingViews {
 
     @Override
     public RingView viewOf(NodeId node) {
-        return current.getOrDefault(node, initial).view();
+        return viewsByNode.getOrDefault(node, initialView).view();
     }
 
     @Override
     public int changesSeenBy(NodeId node) {
-        return current.getOrDefault(node, initial).changes();
+        return viewsByNode.getOrDefault(node, initialView).changes();
     }
 
     @Override

@@ -10,7 +10,6 @@ import static io.ringsim.verdict.WarningKind.RACKS;
 import static io.ringsim.verdict.WarningKind.TOO_FEW_REPLICAS;
 import static io.ringsim.verdict.WarningKind.UNSAFE_MOVEMENT;
 
-import io.ringsim.balance.Availability;
 import io.ringsim.balance.Balance;
 import io.ringsim.balance.LoadCheck;
 import io.ringsim.balance.Topology;
@@ -45,8 +44,14 @@ import java.util.stream.Collectors;
 
 /** The warnings that an operator should read before starting a change. The summaries of a run and of a plan show them. */
 public final class Risks {
+    /** The factor by which the largest share of a keyspace, and its skew, must grow to cause a warning. */
     private static final double LARGE_SKEW = 1.3;
+
+    /** A new node causes a warning if the mean share of its rack exceeds its own share by this factor. */
     private static final double FAR_FROM_MEAN = 1.5;
+
+    /** A smaller increase of the skew between racks is ignored. */
+    private static final double RACK_SKEW_TOLERANCE = 0.01;
 
     /** Size-tiered compaction may rewrite a whole table at once. Other strategies are given this share of a table. */
     private static final double INCREMENTAL_HEADROOM = 0.2;
@@ -70,7 +75,7 @@ public final class Risks {
             // Imbalance between the steps of a change is no risk.
             warnings.addAll(ofAvailability(after));
             warnings.addAll(ofBalance(before, after));
-            warnings.addAll(smallJoiners(before, after));
+            warnings.addAll(ofSmallJoiners(before, after));
             warnings.addAll(ofRacks(before, after));
         }
         return warnings;
@@ -88,46 +93,69 @@ public final class Risks {
             warnings.addAll(ofFailure(operation, ring));
             return warnings;
         }
-        if (operation.is(Bootstrap.class) && !ring.settings().operations().consistentRangeMovement()) {
-            var message =
-                    "without consistent range movement, the new replica may miss writes that only the node losing the range has";
-            warnings.add(Warning.of(UNSAFE_MOVEMENT, message, REPAIR, node));
-        }
-        var replace = operation.request(Replace.class).orElse(null);
-        if (replace != null
-                && !ring.settings().operations().rules().has(Improvement.REPLACEMENT_KEEPS_REPLICAS)
-                && !replace.location().equals(ring.node(replace.replaced()).location())
-                && rackAwareFactor(after, replace.location().datacenter()) > 1) {
-            var datacenter = replace.location().datacenter();
-            var message = "the replacement is in another rack, so other nodes can gain ranges without a stream";
-            warnings.add(Warning.of(UNSAFE_MOVEMENT, message, "repair all of " + datacenter + " afterwards", node)
-                    .withSubject(datacenter));
-        }
-        if (operation.is(Rebuild.class)
-                && after.userKeyspaces().stream()
-                        .noneMatch(keyspace -> after.replicasOf(keyspace.name()).contains(node))) {
+
+        warnings.addAll(ofRangeMovement(operation, after, ring));
+        if (operation.is(Rebuild.class) && !isReplica(after, node)) {
             var remedy = "add its datacenter to the keyspace's replication first";
             warnings.add(Warning.of(OPERATION, node + " replicates nothing", remedy, node)
                     .withSubject(operation.name()));
         }
-        var lacking = completed.missing().stream()
-                .filter(data -> !Topology.isSystem(data.keyspace()))
-                .toList();
-        if (!lacking.isEmpty()) {
-            var replicas = lacking.stream().map(MissingData::replica).distinct().toList();
-            var message = LoadCheck.names(replicas) + " will lack data, because "
-                    + lacking.get(0).reason();
-            warnings.add(new Warning(MISSING_DATA, "", replicas, replicas.size(), message, REPAIR));
-        }
+        ofMissingData(completed).ifPresent(warnings::add);
+
         var missingReplicas = new ArrayList<>(after.missingReplicas());
         missingReplicas.removeAll(before.missingReplicas());
         warnings.addAll(separate(TOO_FEW_REPLICAS, operation.label(), missingReplicas));
+
         var receivers = operation.progress().transfers().stream()
                 .map(Transfer::to)
                 .distinct()
                 .sorted();
         receivers.forEach(receiver -> ofCompaction(ring, ring.node(receiver)).ifPresent(warnings::add));
         return warnings;
+    }
+
+    /** Returns the warnings that a bootstrap or a replacement may leave replicas without some writes. */
+    private static List<Warning> ofRangeMovement(TrackedOperation operation, Topology after, RingInspector ring) {
+        var warnings = new ArrayList<Warning>();
+        var settings = ring.settings().operations();
+        if (operation.is(Bootstrap.class) && !settings.consistentRangeMovement()) {
+            var message =
+                    "without consistent range movement, the new replica may miss writes that only the node losing the range has";
+            warnings.add(Warning.of(UNSAFE_MOVEMENT, message, REPAIR, operation.node()));
+        }
+
+        var replace = operation.request(Replace.class).orElse(null);
+        if (replace == null || settings.rules().has(Improvement.REPLACEMENT_KEEPS_REPLICAS)) {
+            return warnings;
+        }
+        var datacenter = replace.location().datacenter();
+        boolean isInOtherRack =
+                !replace.location().equals(ring.node(replace.replaced()).location());
+        if (isInOtherRack && rackAwareFactor(after, datacenter) > 1) {
+            var message = "the replacement is in another rack, so other nodes can gain ranges without a stream";
+            var remedy = "repair all of " + datacenter + " afterwards";
+            warnings.add(Warning.of(UNSAFE_MOVEMENT, message, remedy, operation.node())
+                    .withSubject(datacenter));
+        }
+        return warnings;
+    }
+
+    private static boolean isReplica(Topology topology, NodeId node) {
+        return topology.userKeyspaces().stream()
+                .anyMatch(keyspace -> topology.replicasOf(keyspace.name()).contains(node));
+    }
+
+    private static Optional<Warning> ofMissingData(Operation.Completed completed) {
+        var missingData = completed.missing().stream()
+                .filter(data -> !Topology.isSystem(data.keyspace()))
+                .toList();
+        if (missingData.isEmpty()) {
+            return Optional.empty();
+        }
+        var replicas = missingData.stream().map(MissingData::replica).distinct().toList();
+        var message = LoadCheck.names(replicas) + " will lack data, because "
+                + missingData.get(0).reason();
+        return Optional.of(new Warning(MISSING_DATA, "", replicas, replicas.size(), message, REPAIR));
     }
 
     /** Returns the warning that the top of the range of the peak disk use exceeds a bound. */
@@ -175,27 +203,29 @@ public final class Risks {
         long needed = 0;
         for (var table : ring.design().tables()) {
             long bytes = node.sizedDisk().store().table(table.id()).bytes();
-            needed = Math.max(
-                    needed,
-                    table.shape().compaction() == Compaction.SIZE_TIERED
-                            ? bytes
-                            : Math.round(bytes * INCREMENTAL_HEADROOM));
+            boolean isSizeTiered = table.shape().compaction() == Compaction.SIZE_TIERED;
+            needed = Math.max(needed, isSizeTiered ? bytes : Math.round(bytes * INCREMENTAL_HEADROOM));
         }
         long free = node.capacity().orElse(Long.MAX_VALUE)
                 - node.sizedDisk().usage().data();
+        if (needed <= free) {
+            return Optional.empty();
+        }
+
         boolean isMajor =
                 ring.design().tables().stream().anyMatch(table -> table.shape().compaction() == Compaction.SIZE_TIERED);
         var message = node.id() + " is left with " + Amounts.bytes(free) + " free, but "
                 + (isMajor ? "a major compaction" : "compaction") + " may need " + Amounts.bytes(needed);
-        return needed > free
-                ? Optional.of(Warning.of(COMPACTION_SPACE, message, MORE_SPACE, node.id())
-                        .withSeverity((double) (needed - free)))
-                : Optional.empty();
+        return Optional.of(
+                Warning.of(COMPACTION_SPACE, message, MORE_SPACE, node.id()).withSeverity((double) (needed - free)));
     }
 
     private static List<Warning> ofAvailability(Topology after) {
+        if (!after.isDegraded()) {
+            return List.of();
+        }
         var warnings = new ArrayList<Warning>();
-        for (var keyspace : after.isDegraded() ? after.availability() : List.<Availability>of()) {
+        for (var keyspace : after.availability()) {
             var messages = keyspace.levels().stream()
                     .filter(level ->
                             level.level() == ConsistencyLevel.QUORUM || level.level() == ConsistencyLevel.LOCAL_QUORUM)
@@ -208,16 +238,16 @@ public final class Risks {
 
     private static List<Warning> ofBalance(Topology before, Topology after) {
         var warnings = new ArrayList<Warning>();
-        if (after.rackSkew() > before.rackSkew() + 0.01) {
+        if (after.rackSkew() > before.rackSkew() + RACK_SKEW_TOLERANCE) {
             for (var keyspace : after.userKeyspaces()) {
                 separate(IMBALANCE, keyspace.name(), Balance.imbalances(keyspace, after.ring()))
                         .forEach(warning -> warnings.add(warning.withSeverity(after.rackSkew())));
             }
         }
-        var earlier = before.balance();
+        var oldBalances = before.balance();
         for (Balance balance : after.balance()) {
             var subject = balance.keyspace() + " in " + balance.datacenter();
-            earlier.stream()
+            oldBalances.stream()
                     .filter(old -> old.keyspace().equals(balance.keyspace())
                             && old.datacenter().equals(balance.datacenter()))
                     .filter(old -> balance.max() > old.max() * LARGE_SKEW && balance.skew() > old.skew() * LARGE_SKEW)
@@ -233,15 +263,15 @@ public final class Risks {
     private static List<Warning> ofRacks(Topology before, Topology after) {
         var messages = new ArrayList<String>();
         for (String datacenter : after.ring().datacenters()) {
-            var old = racks(before, datacenter).keySet();
-            racks(after, datacenter).keySet().stream()
+            var old = nodesPerRack(before, datacenter).keySet();
+            nodesPerRack(after, datacenter).keySet().stream()
                     .filter(rack -> !old.isEmpty() && !old.contains(rack))
                     .forEach(rack ->
                             messages.add(rack + " is a new rack; " + datacenter + " has " + String.join(", ", old)));
-            int racks = racks(after, datacenter).size();
+            int rackCount = nodesPerRack(after, datacenter).size();
             int factor = rackAwareFactor(after, datacenter);
-            if (racks > 1 && racks < factor) {
-                messages.add(datacenter + " has " + racks + " racks for " + factor
+            if (rackCount > 1 && rackCount < factor) {
+                messages.add(datacenter + " has " + rackCount + " racks for " + factor
                         + " replicas: at least one rack holds several replicas of a range");
             }
         }
@@ -249,7 +279,7 @@ public final class Risks {
     }
 
     /** Returns a warning for each new node that owns much less than the mean of its rack. A replacement has no choice. */
-    private static List<Warning> smallJoiners(Topology before, Topology after) {
+    private static List<Warning> ofSmallJoiners(Topology before, Topology after) {
         var warnings = new ArrayList<Warning>();
         var ring = after.ring();
         var shares = after.ownership();
@@ -260,9 +290,7 @@ public final class Risks {
                         Collectors.averagingDouble(Map.Entry::getValue)));
         shares.forEach((node, share) -> {
             double mean = means.getOrDefault(ring.location(node), 0.0);
-            if (share * FAR_FROM_MEAN < mean
-                    && !before.ring().isMember(node)
-                    && before.ring().holder(ring.tokensOf(node).get(0)) == null) {
+            if (share * FAR_FROM_MEAN < mean && hasJoinedWithNewTokens(node, before, after)) {
                 var message = node + " will own " + Amounts.percentage(share) + ", but the mean of its rack is "
                         + Amounts.percentage(mean);
                 warnings.add(Warning.of(IMBALANCE, message, "choose other tokens", node)
@@ -272,13 +300,20 @@ public final class Risks {
         return warnings;
     }
 
+    private static boolean hasJoinedWithNewTokens(NodeId node, Topology before, Topology after) {
+        return !before.ring().isMember(node)
+                && before.ring().holder(after.ring().tokensOf(node).get(0)) == null;
+    }
+
     /** Returns a note for each datacenter whose racks differ in size. */
     public static List<String> unevenRacks(Topology topology) {
         return topology.ring().datacenters().stream()
                 .filter(datacenter -> rackAwareFactor(topology, datacenter) > 1)
-                .filter(datacenter ->
-                        racks(topology, datacenter).values().stream().distinct().count() > 1)
-                .map(datacenter -> "the racks of " + datacenter + " end with " + racks(topology, datacenter)
+                .filter(datacenter -> nodesPerRack(topology, datacenter).values().stream()
+                                .distinct()
+                                .count()
+                        > 1)
+                .map(datacenter -> "the racks of " + datacenter + " end with " + nodesPerRack(topology, datacenter)
                         + " nodes: nodes in smaller racks hold more")
                 .toList();
     }
@@ -292,10 +327,11 @@ public final class Risks {
                 .orElse(0);
     }
 
-    private static SortedMap<String, Integer> racks(Topology topology, String datacenter) {
-        var racks = new TreeMap<String, Integer>();
+    private static SortedMap<String, Integer> nodesPerRack(Topology topology, String datacenter) {
+        var nodesPerRack = new TreeMap<String, Integer>();
         topology.nodesIn(datacenter)
-                .forEach(node -> racks.merge(topology.ring().location(node).rack(), 1, Integer::sum));
-        return racks;
+                .forEach(node ->
+                        nodesPerRack.merge(topology.ring().location(node).rack(), 1, Integer::sum));
+        return nodesPerRack;
     }
 }

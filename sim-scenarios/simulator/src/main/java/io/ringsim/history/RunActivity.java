@@ -72,11 +72,11 @@ public final class RunActivity {
     }
 
     /** The open sessions of one key, as indexes into {@code sessions}. All count as started with the first. */
-    private record Parallel(Duration started, Deque<Integer> indexes) {}
+    private record ParallelSessions(Duration started, Deque<Integer> indexes) {}
 
     private final List<Operation> operations = new ArrayList<>();
     private final List<Session> sessions = new ArrayList<>();
-    private final Map<SessionKey, Parallel> open = new HashMap<>();
+    private final Map<SessionKey, ParallelSessions> openSessions = new HashMap<>();
     private final List<SessionRun> endedSessions = new ArrayList<>();
     private final List<FaultStarted> activeFaults = new ArrayList<>();
     private final List<FaultRun> endedFaults = new ArrayList<>();
@@ -110,13 +110,14 @@ public final class RunActivity {
     }
 
     private void onSessionPrepared(SessionPrepared start) {
-        open.computeIfAbsent(
+        openSessions
+                .computeIfAbsent(
                         new SessionKey(start.plan(), start.node(), start.peer()),
-                        any -> new Parallel(start.at(), new ArrayDeque<>()))
+                        any -> new ParallelSessions(start.at(), new ArrayDeque<>()))
                 .indexes()
                 .add(sessions.size());
         sessions.add(new Session(
-                indexOf(start.operationId(), start.node()),
+                operationIndexOf(start.operationId(), start.node()),
                 start,
                 Optional.empty(),
                 List.of(start.at().toMillis(), 0L)));
@@ -124,22 +125,25 @@ public final class RunActivity {
 
     private void onSessionEnded(SessionEnded end) {
         var key = new SessionKey(end.plan(), end.node(), end.peer());
-        var parallel = open.get(key);
+        var parallel = openSessions.get(key);
         var run = end.since(parallel == null ? end.at() : parallel.started());
         endedSessions.add(run);
-        int operation = indexOf(end.operationId(), end.node());
+        int operation = operationIndexOf(end.operationId(), end.node());
         if (operation >= 0) {
             operations.get(operation).sessions.add(run);
         }
         if (parallel == null) {
-            return; // it failed before it was prepared
+            // The session failed before it was prepared.
+            return;
         }
+
         int index = parallel.indexes().remove();
         if (parallel.indexes().isEmpty()) {
-            open.remove(key);
+            openSessions.remove(key);
         }
         var session = sessions.get(index);
-        var curve = !end.curve().isEmpty() && end.curve().size() % 2 == 0
+        boolean hasValidCurve = !end.curve().isEmpty() && end.curve().size() % 2 == 0;
+        var curve = hasValidCurve
                 ? end.curve()
                 : List.of(
                         session.start().at().toMillis(),
@@ -153,24 +157,25 @@ public final class RunActivity {
      * Returns the index of a session's operation, or -1. Among running operations without IDs, that of the node is
      * preferred to another, such as the removal of a dead node that this node streams for.
      */
-    private int indexOf(int id, NodeId node) {
-        int other = -1;
+    private int operationIndexOf(int id, NodeId node) {
+        int fallbackIndex = -1;
         for (int i = operations.size() - 1; i >= 0; i--) {
             var operation = operations.get(i);
-            if (operation.start.operationId() == id && (id != 0 || operation.end.isEmpty())) {
+            boolean isCandidate = operation.start.operationId() == id && (id != 0 || operation.end.isEmpty());
+            if (isCandidate) {
                 if (operation.start.node().equals(node)) {
                     return i;
                 }
-                other = i;
+                fallbackIndex = i;
             }
         }
-        return other;
+        return fallbackIndex;
     }
 
     /** Extends the curves of the open sessions, whose progress is in no event before they end. */
     public void onStreams(Duration now, List<RunListener.Stream> streams) {
         for (var stream : streams) {
-            var parallel = open.get(new SessionKey(stream.plan(), stream.node(), stream.peer()));
+            var parallel = openSessions.get(new SessionKey(stream.plan(), stream.node(), stream.peer()));
             if (parallel != null) {
                 int index = parallel.indexes().getLast();
                 var session = sessions.get(index);

@@ -353,24 +353,22 @@ public sealed interface RunEvent {
                     .collect(Collectors.groupingBy(MeasuredRequest::level, TreeMap::new, Collectors.toList()))
                     .values()
                     .stream()
-                    .map(levelRequests -> {
-                        var stats = RequestStats.of(levelRequests, request -> true);
-                        return new RequestsCounted(
-                                at,
-                                Math.max(1, interval.toMillis()),
-                                levelRequests.get(0).workload(),
-                                levelRequests.get(0).level().name(),
-                                stats.succeeded(),
-                                stats.failed(),
-                                stats.max().toMillis(),
-                                count(
-                                        levelRequests.stream().filter(request -> !request.isSuccess()),
-                                        MeasuredRequest::error),
-                                count(
-                                        levelRequests.stream(),
-                                        request -> LatencyHistogram.upperBound(request.latency())));
-                    })
+                    .map(levelRequests -> ofOneLevel(at, interval, levelRequests))
                     .toList();
+        }
+
+        private static RequestsCounted ofOneLevel(Duration at, Duration interval, List<MeasuredRequest> requests) {
+            var stats = RequestStats.of(requests, request -> true);
+            return new RequestsCounted(
+                    at,
+                    Math.max(1, interval.toMillis()),
+                    requests.get(0).workload(),
+                    requests.get(0).level().name(),
+                    stats.succeeded(),
+                    stats.failed(),
+                    stats.max().toMillis(),
+                    count(requests.stream().filter(request -> !request.isSuccess()), MeasuredRequest::error),
+                    count(requests.stream(), request -> LatencyHistogram.upperBound(request.latency())));
         }
 
         private static <T extends Comparable<T>> List<String> count(
@@ -469,7 +467,7 @@ public sealed interface RunEvent {
     }
 
     /**
-     * A client received the response to a CQL statement, or gave up.  The log shows the
+     * A client received the response to a CQL statement, or gave up. The log shows the
      * statements that concern a whole table.
      *
      * @param row the id of the row that the statement changes; empty if it concerns a whole table
@@ -557,10 +555,10 @@ public sealed interface RunEvent {
 
         @Override
         public Optional<String> logText() {
-            var shown = fields.entrySet().stream()
+            var fieldTexts = fields.entrySet().stream()
                     .filter(field -> !field.getKey().equals("plan"))
                     .map(field -> describe(field.getKey(), field.getValue()));
-            return Optional.of(kind.replace('-', ' ') + details(shown.toArray(String[]::new)));
+            return Optional.of(kind.replace('-', ' ') + details(fieldTexts.toArray(String[]::new)));
         }
 
         private static String describe(String name, String value) {

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What has happened in a run so far: faults, processes, rings, operations, losses and the attempts of clients. Each is
+ * The history of a run so far: faults, processes, rings, operations, losses and the attempts of clients. Each is
  * recorded once, when it happens, and the checks and their exemptions read it here. Not thread-safe.
  */
 public final class RunHistory implements RingObserver {
@@ -61,9 +61,10 @@ public final class RunHistory implements RingObserver {
         var operations = ring.operations();
         for (int i = operations.size() - 1; i >= 0; i--) {
             for (var transfer : operations.get(i).progress().transfers()) {
-                if (transfer.to().equals(replica)
-                        && transfer.keyspace().equals(partition.table().keyspace())
-                        && transfer.range().contains(partition.key().token())) {
+                boolean coversPartition =
+                        transfer.keyspace().equals(partition.table().keyspace())
+                                && transfer.range().contains(partition.key().token());
+                if (coversPartition && transfer.to().equals(replica)) {
                     return Optional.of(operations.get(i));
                 }
             }
@@ -85,13 +86,15 @@ public final class RunHistory implements RingObserver {
     }
 
     private boolean wasRepeated(TrackedOperation attempt) {
+        if (!attempt.isDone() || attempt.isCompleted()) {
+            return false;
+        }
         var operations = ring.operations();
-        return attempt.isDone()
-                && !attempt.isCompleted()
-                && operations.subList(operations.indexOf(attempt) + 1, operations.size()).stream()
-                        .anyMatch(later -> later.isBegun()
-                                && later.name().equals(attempt.name())
-                                && later.node().equals(attempt.node()));
+        var laterOperations = operations.subList(operations.indexOf(attempt) + 1, operations.size());
+        return laterOperations.stream()
+                .filter(TrackedOperation::isBegun)
+                .anyMatch(later ->
+                        later.name().equals(attempt.name()) && later.node().equals(attempt.node()));
     }
 
     public FaultHistory faults() {
@@ -131,19 +134,20 @@ public final class RunHistory implements RingObserver {
         return Collections.unmodifiableList(statements);
     }
 
-    public void add(StatementAttempt ended) {
-        statements.add(ended);
+    /** Adds an attempt that has ended. */
+    public void add(StatementAttempt attempt) {
+        statements.add(attempt);
     }
 
     /** Returns the time at which the last request of a workload, or the last write of a step, ended. */
     public Optional<Duration> lastRequest() {
-        var ofWorkloads = workloads.stream()
+        var workloadEnds = workloads.stream()
                 .flatMap(workload -> workload.requests().stream())
                 .map(MeasuredRequest::ended);
-        var ofSteps = statements.stream()
+        var stepEnds = statements.stream()
                 .filter(attempt -> attempt.kind().changesRows())
                 .map(StatementAttempt::end);
-        return Stream.concat(Stream.concat(ofWorkloads, ofSteps), lastKeyedWrite.stream())
+        return Stream.concat(Stream.concat(workloadEnds, stepEnds), lastKeyedWrite.stream())
                 .max(Comparator.naturalOrder());
     }
 

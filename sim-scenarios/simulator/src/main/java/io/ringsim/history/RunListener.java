@@ -15,8 +15,10 @@ import java.util.function.IntConsumer;
 
 /** Observes a run while it executes. All methods are called on the runner's thread. */
 public interface RunListener {
+    /** A listener that ignores everything. */
     RunListener SILENT = new RunListener() {};
 
+    /** The {@link #pace} of a listener that needs no progress reports at particular times. It exceeds any run. */
     Duration NO_PACE = Duration.ofDays(100_000);
 
     /** Returns a listener that stops the run as soon as the condition is true. */
@@ -105,12 +107,12 @@ public interface RunListener {
         STARTING_NODES;
 
         /** The set-up of a smaller ring is too short to report. */
-        private static final int NODES_MIN = 100;
+        private static final int MIN_REPORTED_NODES = 100;
 
         /** Returns a callback for the number of nodes done. It throws {@link CancellationException} if the listener stops the run. */
         public IntConsumer reportingTo(RunListener listener, int nodes) {
             return done -> {
-                if (nodes >= NODES_MIN && !listener.onSetUp(this, done, nodes)) {
+                if (nodes >= MIN_REPORTED_NODES && !listener.onSetUp(this, done, nodes)) {
                     throw new CancellationException("the set-up was interrupted");
                 }
             };

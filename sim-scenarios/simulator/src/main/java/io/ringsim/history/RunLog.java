@@ -49,11 +49,11 @@ public final class RunLog implements RingObserver {
     private final Consumer<RunEvent> events;
     private final RingInspector ring;
     private final SortedMap<NodeId, List<Observations.ModeSince>> modes = new TreeMap<>();
-    private final TreeSet<NodeId> streaming = new TreeSet<>();
+    private final TreeSet<NodeId> streamingNodes = new TreeSet<>();
     private final List<RequestedOperation> requested = new ArrayList<>();
     private final List<RequestedOperation> adopted = new ArrayList<>();
-    private final Map<TrackedOperation, Integer> ids = new HashMap<>();
-    private final Set<RequestedOperation> open = new LinkedHashSet<>();
+    private final Map<TrackedOperation, Integer> operationIds = new HashMap<>();
+    private final Set<RequestedOperation> openOperations = new LinkedHashSet<>();
     private final SessionLog sessions;
     private final GossipLog gossip;
     private final Gauges gauges = new Gauges();
@@ -61,12 +61,12 @@ public final class RunLog implements RingObserver {
     private final LimitLog limits;
     private final OperationLog effects;
     private final List<Deviation> deviations = new ArrayList<>();
-    private final TreeSet<String> plans = new TreeSet<>();
+    private final TreeSet<String> preparedPlans = new TreeSet<>();
     private final RunActivity activity = new RunActivity();
     private final List<NodeId> movers = new ArrayList<>();
     private final List<Step> leftOut = new ArrayList<>();
     private final FaultHistory faults;
-    private boolean hasChanges;
+    private boolean hasNewEvents;
 
     public RunLog(RunListener listener, RingInspector ring) {
         this.events = event -> {
@@ -107,11 +107,13 @@ public final class RunLog implements RingObserver {
 
     /** Emits the first event, which describes the scenario. */
     public void began(Scenario scenario) {
-        ring.nodes().stream()
-                .filter(NodeInspector::ownsTokens)
-                .forEach(member -> modes.computeIfAbsent(
-                        member.id(),
-                        any -> new ArrayList<>(List.of(new Observations.ModeSince(Duration.ZERO, member.mode())))));
+        for (var node : ring.nodes()) {
+            if (node.ownsTokens()) {
+                var initialMode = new Observations.ModeSince(Duration.ZERO, node.mode());
+                modes.putIfAbsent(node.id(), new ArrayList<>(List.of(initialMode)));
+            }
+        }
+
         var keyspace = scenario.keyspaces().stream().findFirst();
         events.accept(new RunEvent.ScenarioStarted(
                 Duration.ZERO,
@@ -123,11 +125,14 @@ public final class RunLog implements RingObserver {
 
     @Override
     public void onEvent(Duration now, Node.Event event) {
-        var streamingFor = NodeEventTranslator.streamingFor(event);
-        hasChanges |= streamingFor.isPresent();
-        NodeEventTranslator.translate(now, event, this::operationId)
-                .ifPresent(translated -> streamingFor.ifPresentOrElse(
-                        request -> onStreaming(request, translated), () -> onTranslated(translated)));
+        var streamedRequest = NodeEventTranslator.streamingFor(event);
+        var translated = NodeEventTranslator.translate(now, event, this::operationId);
+        if (streamedRequest.isPresent()) {
+            hasNewEvents = true;
+            translated.ifPresent(streamEvent -> onStreaming(streamedRequest.get(), streamEvent));
+        } else {
+            translated.ifPresent(this::onTranslated);
+        }
     }
 
     /** The ends of operations are logged by {@link #ended}, because a node that crashes reports none. */
@@ -137,12 +142,12 @@ public final class RunLog implements RingObserver {
                     .add(new Observations.ModeSince(changed.at(), changed.state()));
             events.accept(withPosition(changed));
             gossip.onNodeChanged(changed.at());
-            hasChanges = true;
+            hasNewEvents = true;
         } else if (event instanceof RunEvent.StepReached) {
             events.accept(event);
-            hasChanges = true;
+            hasNewEvents = true;
         } else if (event instanceof RunEvent.FileProgressed file) {
-            hasChanges |= streaming.add(file.node());
+            hasNewEvents |= streamingNodes.add(file.node());
         }
     }
 
@@ -190,8 +195,11 @@ public final class RunLog implements RingObserver {
     private void onStreaming(Request request, RunEvent event) {
         boolean changesPlace =
                 !request.isRunByAnotherNode() && !request.statuses().isEmpty();
-        if (event instanceof RunEvent.SessionPrepared prepared && plans.add(prepared.plan()) && changesPlace) {
-            movers.add(prepared.node());
+        if (event instanceof RunEvent.SessionPrepared prepared) {
+            boolean isNewPlan = preparedPlans.add(prepared.plan());
+            if (isNewPlan && changesPlace) {
+                movers.add(prepared.node());
+            }
         }
         sessions.onEvent(event);
     }
@@ -200,13 +208,16 @@ public final class RunLog implements RingObserver {
     private int operationId(Request request) {
         return requested.stream()
                 .map(RequestedOperation::operation)
-                .filter(operation -> operation.is(request.getClass())
-                        && operation.node().equals(request.node())
-                        && operation.isBegun()
-                        && operation.ended().map(ring.now()::equals).orElse(true))
+                .filter(operation ->
+                        operation.is(request.getClass()) && operation.node().equals(request.node()))
+                .filter(this::isRunningOrJustEnded)
                 .findFirst()
-                .map(ids::get)
+                .map(operationIds::get)
                 .orElse(0);
+    }
+
+    private boolean isRunningOrJustEnded(TrackedOperation operation) {
+        return operation.isBegun() && operation.ended().map(ring.now()::equals).orElse(true);
     }
 
     /**
@@ -215,19 +226,19 @@ public final class RunLog implements RingObserver {
      */
     public void requested(Duration now, String word, TrackedOperation operation) {
         var entry = new RequestedOperation(word, operation);
-        if (ids.putIfAbsent(operation, ids.size() + 1) != null) {
+        if (operationIds.putIfAbsent(operation, operationIds.size() + 1) != null) {
             adopted.add(entry);
             return;
         }
         effects.onStarted(operation, requested.size());
         requested.add(entry);
-        open.add(entry);
+        openOperations.add(entry);
         var dead = operation.dead().filter(node -> !node.equals(operation.node()));
         events.accept(new RunEvent.OperationStarted(now, operation.node(), word, dead, requested.size()));
     }
 
     public void ended(Duration now, RequestedOperation entry, Outcome outcome) {
-        open.remove(entry);
+        openOperations.remove(entry);
         effects.onEnded(entry.operation());
         events.accept(endOf(entry, now, outcome));
         gossip.onNodeChanged(now);
@@ -241,7 +252,7 @@ public final class RunLog implements RingObserver {
                 entry.word(),
                 Expectation.Outcome.of(outcome),
                 outcome.reason(),
-                Objects.requireNonNull(ids.get(operation)));
+                Objects.requireNonNull(operationIds.get(operation)));
     }
 
     /** Records that a step was left out: its node is not in the ring, or its condition has expired. */
@@ -286,7 +297,7 @@ public final class RunLog implements RingObserver {
 
     public void violated(Duration now, String invariant, Violation violation) {
         events.accept(new RunEvent.InvariantViolated(now, invariant, violation));
-        hasChanges = true;
+        hasNewEvents = true;
     }
 
     public void onEvent(Duration now, Clients.Event event) {
@@ -294,43 +305,44 @@ public final class RunLog implements RingObserver {
             RunEvent.RequestsCounted.of(now, counted.interval(), counted.requests())
                     .forEach(events);
         } else {
-            hasChanges = true;
+            hasNewEvents = true;
         }
     }
 
     /** Signals an event that the log does not record, but that the run must look at. */
     public void signal() {
-        hasChanges = true;
+        hasNewEvents = true;
     }
 
     /** Clears the flag that signals new events. */
     public void clearNewEvents() {
-        hasChanges = false;
+        hasNewEvents = false;
     }
 
     /** Returns the nodes that have started a range movement since the previous call. */
     public List<NodeId> takeMovers() {
-        var taken = List.copyOf(movers);
+        var newMovers = List.copyOf(movers);
         movers.clear();
-        return taken;
+        return newMovers;
     }
 
     public boolean hasNewEvents() {
-        return hasChanges;
+        return hasNewEvents;
     }
 
     /** Returns whether the event ends a restart or a repair. */
     public boolean restoresData(Node.Event event) {
-        return event instanceof Node.ModeChanged changed
-                ? changed.mode() == Mode.NORMAL && ring.node(changed.node()).starts() > 1
-                : event instanceof Node.OperationProgressed progress
-                        && progress.request() instanceof Repair
-                        && progress.event() instanceof Operation.Ended;
+        if (event instanceof Node.ModeChanged changed) {
+            return changed.mode() == Mode.NORMAL && ring.node(changed.node()).starts() > 1;
+        }
+        return event instanceof Node.OperationProgressed progress
+                && progress.request() instanceof Repair
+                && progress.event() instanceof Operation.Ended;
     }
 
     /** Returns whether the node has sent or received any streamed data. */
     public boolean hasStreamed(NodeId node) {
-        return streaming.contains(node);
+        return streamingNodes.contains(node);
     }
 
     public List<Observations.ModeSince> modesOf(NodeId node) {
@@ -348,7 +360,7 @@ public final class RunLog implements RingObserver {
 
     /** Returns a snapshot of the operations whose end has not been logged, oldest first. */
     public List<RequestedOperation> openOperations() {
-        return List.copyOf(open);
+        return List.copyOf(openOperations);
     }
 
     /** Records that a step was left out because its condition has expired. */
@@ -385,13 +397,15 @@ public final class RunLog implements RingObserver {
      */
     public List<RunResult.OperationRun> operations(
             Duration now, BiPredicate<RequestedOperation, Expectation.Outcome> isExpected) {
-        for (var entry : open) { // a failed test ends the run before the latest outcomes are logged
+        // A failed test ends the run before the latest outcomes are logged.
+        for (var entry : openOperations) {
             var operation = entry.operation();
             operation
                     .outcome()
                     .ifPresent(outcome ->
                             activity.onEvent(endOf(entry, operation.ended().orElseThrow(), outcome)));
         }
+
         var runs = new ArrayList<RunResult.OperationRun>();
         for (var run : activity.operations(now)) {
             var entry = requested.get(runs.size());

@@ -11,7 +11,6 @@ import io.ringsim.metric.Bound;
 import io.ringsim.metric.DeclaredRequests;
 import io.ringsim.metric.Metric;
 import io.ringsim.metric.MetricTable;
-import io.ringsim.metric.Period;
 import io.ringsim.metric.RequestGroup;
 import io.ringsim.metric.StepTimes;
 import io.ringsim.operation.Operation;
@@ -36,16 +35,12 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.StringJoiner;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.immutables.value.Value;
 
 /**
@@ -255,7 +250,7 @@ public record RunResult(
         var firstLoss = failure.filter(first -> first.kind() == ViolationKind.LOST_WRITE);
         var loss = dataLoss();
         if (loss.isEmpty() && details.isEmpty()) {
-            return seriousWarning().map(doubt -> "but " + doubt).orElse("");
+            return seriousWarning().map(warning -> "but " + warning).orElse("");
         }
         if (loss.isEmpty() || (firstLoss.isPresent() && lostWrites() == 1)) {
             return details;
@@ -269,12 +264,13 @@ public record RunResult(
 
     private Optional<String> seriousWarning() {
         long failed = clients.map(requests -> requests.total().failed()).orElse(0L);
-        var kinds = new TreeMap<WarningKind, String>();
-        warnings.forEach(warning -> warning.consequence().ifPresent(text -> kinds.putIfAbsent(warning.kind(), text)));
+        var textsByKind = new TreeMap<WarningKind, String>();
+        warnings.forEach(
+                warning -> warning.consequence().ifPresent(text -> textsByKind.putIfAbsent(warning.kind(), text)));
         if (failed > 0) {
-            kinds.put(WarningKind.FAILED_REQUESTS, Amounts.count(failed, "request") + " failed");
+            textsByKind.put(WarningKind.FAILED_REQUESTS, Amounts.count(failed, "request") + " failed");
         }
-        return kinds.values().stream().findFirst();
+        return textsByKind.values().stream().findFirst();
     }
 
     /** Returns the bounds of an expectation, if it is about a metric. */
@@ -285,8 +281,8 @@ public record RunResult(
     }
 
     private long lostWrites() {
-        return count(Check.READS_ARE_CONSISTENT, ViolationKind.LOST_WRITE)
-                + count(Check.WRITES_ARE_DURABLE, ViolationKind.LOST_WRITE);
+        return countAnomalies(Check.READS_ARE_CONSISTENT, ViolationKind.LOST_WRITE)
+                + countAnomalies(Check.WRITES_ARE_DURABLE, ViolationKind.LOST_WRITE);
     }
 
     /** Returns how many acknowledged writes are on no replica, or else on too few, whether or not that failed the run. */
@@ -298,7 +294,7 @@ public record RunResult(
 
     Optional<Warning> lossWarning() {
         long lost = lostWrites();
-        long writes = lost > 0 ? lost : count(Check.READS_ARE_CONSISTENT, ViolationKind.QUORUM_LOST);
+        long writes = lost > 0 ? lost : countAnomalies(Check.READS_ARE_CONSISTENT, ViolationKind.QUORUM_LOST);
         if (writes == 0) {
             return Optional.empty();
         }
@@ -312,7 +308,8 @@ public record RunResult(
         return Optional.of(warning.withSeverity((double) writes));
     }
 
-    private long count(Check check, ViolationKind kind) {
+    /** Counts the findings of a kind, including those that an exemption covers. */
+    private long countAnomalies(Check check, ViolationKind kind) {
         long count = 0;
         for (var run : invariants) {
             if (run.name().equals(check.title())) {
@@ -564,105 +561,14 @@ public record RunResult(
                 List<RequestCounts> attempts) {
             var allRequests = declared.addedTo(measured);
             var groups = RequestGroup.of(measured, declared, steps);
-            var summary = new StringJoiner(" Workload: ");
-            if (!declared.isEmpty()) {
-                summary.add(summarize(declared));
-            }
-            if (declared.isEmpty() || !measured.isEmpty()) {
-                var ofWorkloads =
-                        declared.isEmpty() ? groups : RequestGroup.of(measured, DeclaredRequests.NONE, List.of());
-                summary.add(summarize(RequestStats.of(measured, any -> true), ofWorkloads, measured)
-                        + staleReads(measured)
-                        + sampling(measured));
-            }
             return new ClientsRun(
-                    summary.toString(),
+                    ClientsSummary.of(measured, declared, groups),
                     RequestStats.of(allRequests, any -> true),
                     RequestStats.of(allRequests, request -> request.type().isWrite()),
                     RequestStats.of(allRequests, request -> request.type().isRead()),
                     groups,
                     attempts,
                     measured.stream().anyMatch(request -> request.standsFor() > 0));
-        }
-
-        private static String summarize(DeclaredRequests declared) {
-            var total = declared.stats();
-            var share = " of " + Amounts.count(total.count(), "request");
-            if (total.failed() == 0) {
-                return Amounts.count(total.count()) + share + " succeeded.";
-            }
-            var time = Period.spanning(declared.periodsOf(request -> !request.isSuccess()))
-                    .orElseThrow();
-            return Amounts.count(total.failed()) + share + " failed (" + Metric.percentage(total.errorRate())
-                    + "), between " + Amounts.duration(time.from()) + " and " + Amounts.duration(time.until()) + ".";
-        }
-
-        private static String summarize(RequestStats total, List<RequestGroup> groups, List<MeasuredRequest> measured) {
-            if (total.count() == 0) {
-                return "No client request was completed.";
-            }
-            var latency =
-                    "p99 latency " + Amounts.duration(total.p99()) + ", max " + Amounts.duration(total.max()) + ".";
-            var share = " of " + Amounts.count(total.count(), "request");
-            if (total.failed() == 0) {
-                return Amounts.count(total.count()) + share + " succeeded; " + latency;
-            }
-            // The dimension whose outages cover the most failures explains them best. The level wins unless it covers
-            // less than half.
-            var explanation = Stream.of(
-                            RequestGroup.Dimension.LEVEL,
-                            RequestGroup.Dimension.WORKLOAD,
-                            RequestGroup.Dimension.DATACENTER,
-                            RequestGroup.Dimension.TYPE)
-                    .map(by -> groups.stream().filter(group -> group.by() == by).toList())
-                    .reduce((best, other) -> failedInOutages(other) > 2 * failedInOutages(best) ? other : best)
-                    .filter(best -> best.size() > 1 || failedInOutages(best) > 0)
-                    .orElse(List.of());
-            return explanation.stream()
-                            .sorted(Comparator.comparingLong(
-                                    group -> -group.stats().failed()))
-                            .map(group -> group.failures(measured) + "; ")
-                            .collect(Collectors.joining())
-                    + Amounts.count(total.failed()) + share + " failed (" + Amounts.percentage(total.errorRate())
-                    + "); " + latency;
-        }
-
-        private static String staleReads(List<MeasuredRequest> measured) {
-            var stale = measured.stream()
-                    .filter(request -> request.staleness().isPresent())
-                    .toList();
-            if (stale.isEmpty()) {
-                return "";
-            }
-            var times = stale.stream().map(MeasuredRequest::arrival).toList();
-            var ages = stale.stream().flatMap(read -> read.staleness().stream()).toList();
-            return " " + Amounts.count(MeasuredRequest.count(stale, any -> true), "stale read") + " between "
-                    + Amounts.duration(Collections.min(times)) + " and " + Amounts.duration(Collections.max(times))
-                    + ", up to " + Amounts.duration(Collections.max(ages)) + " old.";
-        }
-
-        private static String sampling(List<MeasuredRequest> measured) {
-            var times = measured.stream()
-                    .filter(request -> request.standsFor() > 0)
-                    .map(MeasuredRequest::arrival)
-                    .toList();
-            if (times.isEmpty()) {
-                return "";
-            }
-            long estimated =
-                    MeasuredRequest.count(measured, request -> request.standsFor() > 0 && !request.isSuccess());
-            return " Sampled between " + Amounts.duration(Collections.min(times)) + " and "
-                    + Amounts.duration(Collections.max(times)) + ": " + Amounts.count(measured.size() - times.size())
-                    + " were sent"
-                    + (estimated == 0 ? "" : ", and " + Amounts.count(estimated) + " of the failures are estimated")
-                    + " (model.shortcuts.sample_requests).";
-        }
-
-        private static long failedInOutages(List<RequestGroup> groups) {
-            return groups.stream()
-                    .flatMap(group -> group.outages().stream())
-                    .mapToLong(RequestGroup.Outage::failed)
-                    .sum();
         }
 
         /** Returns the groups of one dimension. */

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 
 /** The descriptions of disks, overloads and faults that the warnings and the summary of a run share. */
 public final class RunText {
-    private static final int NAMED_MAX = 4;
+    private static final int MAX_NAMES = 4;
 
     /** The share of a disk from which it is nearly full: a node then has little room for compaction and streams. */
     private static final double NEARLY_FULL = 0.8;
@@ -26,11 +26,14 @@ public final class RunText {
 
     private RunText() {}
 
+    /** Lists the first few subjects, and counts the rest. */
     public static String names(List<?> subjects) {
-        var named = subjects.stream().limit(NAMED_MAX).map(Object::toString).collect(Collectors.joining(", "));
-        return named + (subjects.size() > NAMED_MAX ? " and " + (subjects.size() - NAMED_MAX) + " more" : "");
+        var listedNames =
+                subjects.stream().limit(MAX_NAMES).map(Object::toString).collect(Collectors.joining(", "));
+        return listedNames + (subjects.size() > MAX_NAMES ? " and " + (subjects.size() - MAX_NAMES) + " more" : "");
     }
 
+    /** Returns the faults that had an impact between two times, both exclusive. */
     public static List<FaultRun> faults(RunResult run, Duration from, Duration until) {
         return run.faults().stream()
                 .filter(fault -> fault.impact() != Impact.NONE
@@ -39,13 +42,15 @@ public final class RunText {
                 .toList();
     }
 
+    /** Returns a clause such as {@code ; during partition n1 | n2}, or an empty string if there are no faults. */
     public static String during(List<FaultRun> faults) {
-        return faults.isEmpty()
-                ? ""
-                : "; during "
-                        + names(faults.stream()
-                                .map(fault -> fault.fault() + " " + fault.detail())
-                                .toList());
+        if (faults.isEmpty()) {
+            return "";
+        }
+        var labels = faults.stream()
+                .map(fault -> fault.fault() + " " + fault.detail())
+                .toList();
+        return "; during " + names(labels);
     }
 
     public static boolean isNearlyFull(DiskUse disk) {
@@ -57,15 +62,15 @@ public final class RunText {
     public static String disk(DiskUse disk, RunResult run) {
         long capacity = disk.capacity().orElse(Long.MAX_VALUE);
         boolean isInPercent = disk.peak() >= capacity / 100;
-        Function<Long, String> fill =
+        Function<Long, String> formatUse =
                 bytes -> isInPercent ? Amounts.decimal(100.0 * bytes / capacity, 1) + "%" : Amounts.bytes(bytes);
-        var peak = fill.apply(disk.peak());
+        var peak = formatUse.apply(disk.peak());
         var text = disk.node() + " at " + peak + (disk.capacity().isPresent() ? " of " + Amounts.bytes(capacity) : "");
-        if (!fill.apply(disk.initial()).equals(peak)) {
-            text += ", up from " + fill.apply(disk.initial());
+        if (!formatUse.apply(disk.initial()).equals(peak)) {
+            text += ", up from " + formatUse.apply(disk.initial());
         }
-        if (!fill.apply(disk.end()).equals(peak)) {
-            text += ", " + fill.apply(disk.end()) + " at the end";
+        if (!formatUse.apply(disk.end()).equals(peak)) {
+            text += ", " + formatUse.apply(disk.end()) + " at the end";
         }
         return isNearlyFull(disk) ? text + ": nearly full, because " + causeOfGrowth(disk, run) : text;
     }
@@ -106,14 +111,17 @@ public final class RunText {
                 .filter(node -> node.node().equals(disk.node()))
                 .mapToLong(RunResult.NodeRun::bytesIn)
                 .sum();
-        if (2 * received >= growth) {
+        boolean isMostlyStreamed = 2 * received >= growth;
+        if (isMostlyStreamed) {
             return "it received " + Amounts.bytes(received) + " by streaming";
         }
+
         boolean wasCleaned = run.operations().stream()
                 .anyMatch(operation -> operation.operation().equals(OperationKind.CLEANUP.toString())
                         && operation.node().equals(disk.node()));
         boolean hasCopiedRows = wasCleaned && disk.cleanupCopies() == 0 && disk.compactionCopies() == 0;
-        return hasCopiedRows && 2 * (disk.peak() - disk.end()) >= growth
+        boolean isMostlyTemporary = 2 * (disk.peak() - disk.end()) >= growth;
+        return hasCopiedRows && isMostlyTemporary
                 ? CLEANUP_COPIES
                 : "writes, hints or snapshots added " + Amounts.bytes(growth - received);
     }

@@ -23,10 +23,11 @@ import java.util.Set;
 
 /** Derives warnings from the measurements of a run. */
 public final class RunWarnings {
-    private static final String BALANCED =
+    private static final String BALANCED_TOKENS_MESSAGE =
             "the initial nodes have evenly spaced tokens instead of those of Cassandra's allocator, because they are more than "
                     + Amounts.count(TokenAllocation.CASSANDRA_NODES_MAX);
 
+    /** The share of a disk from which a stream or a flush can fail. */
     private static final double FULL = 0.95;
 
     private RunWarnings() {}
@@ -36,31 +37,40 @@ public final class RunWarnings {
         var warnings = new ArrayList<>(run.warnings());
         run.lossWarning().ifPresent(warnings::add);
         outage(run).or(() -> failedTraffic(run)).ifPresent(warnings::add);
-        run.clients()
-                .map(RunResult.ClientsRun::writes)
-                .filter(writes -> writes.attempts() > 0 && writes.succeeded() == 0)
-                .ifPresent(writes -> warnings.add(
-                        Warning.of(NO_ACKNOWLEDGED_WRITE, "no write was acknowledged, so none could be lost", "")));
-        run.fullestDisk()
-                .filter(RunText::isNearlyFull)
-                .ifPresent(disk -> warnings.add(Warning.of(
-                                FULL_DISK, RunText.disk(disk, run), Risks.MORE_SPACE, disk.node())
-                        .withSeverity((double) disk.peak() / disk.capacity().orElseThrow())));
+        noAcknowledgedWrite(run).ifPresent(warnings::add);
+
+        nearlyFullDisk(run).ifPresent(warnings::add);
         if (warnings.stream().noneMatch(warning -> warning.kind() == WarningKind.UNCERTAIN_PEAK)) {
-            run.fullestDisk().flatMap(RunWarnings::mayBeFull).ifPresent(warnings::add);
+            run.fullestDisk().flatMap(RunWarnings::uncertainPeak).ifPresent(warnings::add);
         }
+
         for (var overload : run.overloads()) {
             warnings.add(Warning.of(OVERLOAD, RunText.overload(overload, run), "", overload.node())
                     .withSubject(overload.resource().label())
                     .withSeverity(overload.peak()));
         }
         warnings.addAll(unmatchedFaults(run));
-        run.tokenAllocation().ifPresent(any -> warnings.add(Warning.of(BALANCED_TOKENS, BALANCED, "")));
+        run.tokenAllocation().ifPresent(any -> warnings.add(Warning.of(BALANCED_TOKENS, BALANCED_TOKENS_MESSAGE, "")));
         return run.withWarnings(Warning.ranked(warnings));
     }
 
+    private static Optional<Warning> noAcknowledgedWrite(RunResult run) {
+        return run.clients()
+                .map(RunResult.ClientsRun::writes)
+                .filter(writes -> writes.attempts() > 0 && writes.succeeded() == 0)
+                .map(writes ->
+                        Warning.of(NO_ACKNOWLEDGED_WRITE, "no write was acknowledged, so none could be lost", ""));
+    }
+
+    private static Optional<Warning> nearlyFullDisk(RunResult run) {
+        return run.fullestDisk()
+                .filter(RunText::isNearlyFull)
+                .map(disk -> Warning.of(FULL_DISK, RunText.disk(disk, run), Risks.MORE_SPACE, disk.node())
+                        .withSeverity((double) disk.peak() / disk.capacity().orElseThrow()));
+    }
+
     /** Returns a warning if only some SSTable sizes fill a disk so far that a stream or a flush can fail. */
-    private static Optional<Warning> mayBeFull(DiskUse disk) {
+    private static Optional<Warning> uncertainPeak(DiskUse disk) {
         boolean isFullAnyway = disk.peak() > FULL * disk.capacity().orElse(Long.MAX_VALUE);
         return disk.range().stream()
                 .filter(end -> end.share() > FULL && !isFullAnyway)
@@ -69,15 +79,16 @@ public final class RunWarnings {
     }
 
     private static List<Warning> unmatchedFaults(RunResult run) {
-        var byName = new LinkedHashMap<String, Set<String>>();
+        var faultsByName = new LinkedHashMap<String, Set<String>>();
         for (var fault : run.faults()) {
             if (fault.injection() == Fault.Injection.NO_MATCH) {
-                byName.computeIfAbsent(fault.fault(), any -> new LinkedHashSet<>())
+                faultsByName
+                        .computeIfAbsent(fault.fault(), any -> new LinkedHashSet<>())
                         .add(fault.fault() + " " + fault.detail());
             }
         }
         var warnings = new ArrayList<Warning>();
-        byName.forEach((name, faults) -> warnings.add(
+        faultsByName.forEach((name, faults) -> warnings.add(
                 new Warning(UNMATCHED_FAULT, name, List.of(), faults.size(), RunText.names(List.copyOf(faults)), "")));
         return warnings;
     }
@@ -92,10 +103,12 @@ public final class RunWarnings {
         boolean isReported = run.invariants().stream()
                 .anyMatch(check -> check.name().equals(Check.REQUESTS_SUCCEED.title())
                         && !check.violations().isEmpty());
+        if (!isOutage || isReported) {
+            return Optional.empty();
+        }
         return requests.stream()
                 .reduce(RequestCounts::plus)
-                .filter(any -> isOutage && !isReported)
-                .map(total -> Warning.of(FAILED_REQUESTS, failures(total), "")
+                .map(total -> Warning.of(FAILED_REQUESTS, describeFailures(total), "")
                         .withSeverity(1 - (double) total.succeeded() / total.sent()));
     }
 
@@ -110,7 +123,7 @@ public final class RunWarnings {
         });
     }
 
-    private static String failures(RequestCounts total) {
+    private static String describeFailures(RequestCounts total) {
         long failed = total.sent() - total.succeeded();
         long unhealthy = failed - total.overloaded() - total.contended();
         var causes = new ArrayList<String>();

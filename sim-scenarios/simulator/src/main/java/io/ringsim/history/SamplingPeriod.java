@@ -11,14 +11,14 @@ public final class SamplingPeriod {
     /** The period doubles after this many samples of a node, so sooner in a larger ring. */
     private static final int NODE_SAMPLES = 1_600;
 
-    private static final int SAMPLES_MIN = 6;
-    private static final int SAMPLES_MAX = 128;
+    private static final int MIN_SAMPLES = 6;
+    private static final int MAX_SAMPLES = 128;
 
     private final RingInspector ring;
-    private long period = SECOND;
-    private long periodMax = Long.MAX_VALUE;
+    private long periodNanos = SECOND;
+    private long maxPeriodNanos = Long.MAX_VALUE;
     private long sampledAt;
-    private int samples;
+    private int sampleCount;
 
     public SamplingPeriod(RingInspector ring) {
         this.ring = ring;
@@ -27,22 +27,25 @@ public final class SamplingPeriod {
 
     /** Keeps the period at or below a limit, but not below 1 s. */
     public void limit(Duration limit) {
-        periodMax = Math.max(SECOND, Math.min(periodMax, limit.toNanos()));
+        maxPeriodNanos = Math.max(SECOND, Math.min(maxPeriodNanos, limit.toNanos()));
     }
 
     /** Returns whether a sample is due at a time of the clock. If so, the next period begins. */
     public boolean poll(long now) {
-        if (now < sampledAt + period) {
+        if (now < sampledAt + periodNanos) {
             return false;
         }
         sampledAt = now;
-        if (++samples
-                >= Math.max(
-                        SAMPLES_MIN,
-                        Math.min(SAMPLES_MAX, NODE_SAMPLES / ring.nodes().size()))) {
-            samples = 0;
-            period = Math.min(2 * period, periodMax);
+        sampleCount++;
+        if (sampleCount >= samplesPerDoubling()) {
+            sampleCount = 0;
+            periodNanos = Math.min(2 * periodNanos, maxPeriodNanos);
         }
         return true;
+    }
+
+    private int samplesPerDoubling() {
+        return Math.max(
+                MIN_SAMPLES, Math.min(MAX_SAMPLES, NODE_SAMPLES / ring.nodes().size()));
     }
 }

@@ -54,12 +54,15 @@ public final class SessionLog implements NetworkObserver {
     private static final int MAX_FILES_LOGGED = 400;
 
     /** Shorter silences are not recorded. */
-    private static final Duration SILENCE_MIN = Duration.ofSeconds(1);
+    private static final Duration MIN_SILENCE = Duration.ofSeconds(1);
 
     private final Consumer<RunEvent> events;
     private final Supplier<Duration> clock;
-    private final Map<SessionKey, OpenSession> open = new LinkedHashMap<>();
-    private final SortedMap<String, int[]> filesLogged = new TreeMap<>();
+    private final Map<SessionKey, OpenSession> openSessions = new LinkedHashMap<>();
+
+    /** The number of messages about files, by session, direction and kind. */
+    private final SortedMap<String, Integer> fileMessageCounts = new TreeMap<>();
+
     private final List<Silence> silences = new ArrayList<>();
 
     /** Whether all file content is visible on the network, which it is not if some travels over data channels. */
@@ -80,14 +83,14 @@ public final class SessionLog implements NetworkObserver {
     /** Handles a translated event of a node, and passes on the start and the end of a session. Ignores other events. */
     public void onEvent(RunEvent event) {
         if (event instanceof RunEvent.SessionPrepared start) {
-            var existing =
-                    open.putIfAbsent(new SessionKey(start.plan(), start.node(), start.peer()), new OpenSession(start));
+            var existing = openSessions.putIfAbsent(
+                    new SessionKey(start.plan(), start.node(), start.peer()), new OpenSession(start));
             if (existing != null) {
                 existing.begun++;
             }
             events.accept(start);
         } else if (event instanceof RunEvent.FileProgressed file && !seesChunks) {
-            var session = open.get(new SessionKey(file.plan(), file.node(), file.peer()));
+            var session = openSessions.get(new SessionKey(file.plan(), file.node(), file.peer()));
             if (session != null) {
                 session.add(file);
                 onActivity(file.at(), session);
@@ -99,56 +102,65 @@ public final class SessionLog implements NetworkObserver {
 
     private void onEnded(RunEvent.SessionEnded end) {
         var key = new SessionKey(end.plan(), end.node(), end.peer());
-        var session = open.get(key);
+        var session = openSessions.get(key);
         if (session == null) {
             events.accept(end);
             return;
         }
         onActivity(end.at(), session);
         List<Long> curve = List.of();
-        if (session.begun == 1) { // with several sessions to one peer, a file cannot be attributed to one of them
+        // With several sessions to one peer, a file cannot be attributed to one of them.
+        if (session.begun == 1) {
             session.curve.end(end.at().toMillis(), end.bytesSent() + end.bytesReceived());
             curve = session.curve.points();
         }
-        if (++session.over == session.begun) {
-            open.remove(key);
+
+        session.over++;
+        if (session.over == session.begun) {
+            openSessions.remove(key);
         }
         events.accept(end.with(curve, session.start.operationId()));
     }
 
     /** Fails the sessions whose node is no longer running, and so cannot report their ends. */
     public void failSessionsOfStoppedNodes(Duration now, Predicate<NodeId> isRunning) {
-        end(now, session -> !isRunning.test(session.start.node()), State.FAILED);
+        endSessions(now, session -> !isRunning.test(session.start.node()), State.FAILED);
     }
 
     /** Records the progress of the sessions that are still open at the end of the run. */
     public void close(Duration now) {
-        end(now, session -> true, State.STREAMING);
+        endSessions(now, session -> true, State.STREAMING);
     }
 
-    private void end(Duration now, Predicate<OpenSession> filter, State state) {
-        open.values().removeIf(session -> {
-            if (!filter.test(session)) {
-                return false;
+    private void endSessions(Duration now, Predicate<OpenSession> filter, State state) {
+        var sessions = openSessions.values().iterator();
+        while (sessions.hasNext()) {
+            var session = sessions.next();
+            if (filter.test(session)) {
+                events.accept(endOf(session, now, state));
+                sessions.remove();
             }
-            var start = session.start;
-            events.accept(new RunEvent.SessionEnded(
-                    now,
-                    start.node(),
-                    start.operation(),
-                    start.plan(),
-                    start.peer(),
-                    state,
-                    state == State.FAILED ? start.node() + " stopped" : "",
-                    0,
-                    session.sent,
-                    0,
-                    session.received,
-                    0,
-                    session.curve.points(),
-                    start.operationId()));
-            return true;
-        });
+        }
+    }
+
+    /** Returns the end of a session that its node has not reported, so the numbers of files and retries are unknown. */
+    private static RunEvent.SessionEnded endOf(OpenSession session, Duration now, State state) {
+        var start = session.start;
+        return new RunEvent.SessionEnded(
+                now,
+                start.node(),
+                start.operation(),
+                start.plan(),
+                start.peer(),
+                state,
+                state == State.FAILED ? start.node() + " stopped" : "",
+                0,
+                session.sent,
+                0,
+                session.received,
+                0,
+                session.curve.points(),
+                start.operationId());
     }
 
     /** Returns the intervals during which a session waited for its peer. Accurate only for a network observer. */
@@ -157,7 +169,7 @@ public final class SessionLog implements NetworkObserver {
     }
 
     private void onActivity(Duration now, OpenSession session) {
-        if (now.minus(session.lastActivity).compareTo(SILENCE_MIN) > 0) {
+        if (now.minus(session.lastActivity).compareTo(MIN_SILENCE) > 0) {
             silences.add(new Silence(session.start.node(), session.start.peer(), session.lastActivity, now));
         }
         session.lastActivity = now;
@@ -175,7 +187,7 @@ public final class SessionLog implements NetworkObserver {
 
     /** Returns the active sessions, with the bytes transferred so far. */
     public List<Stream> activeStreams() {
-        return open.entrySet().stream()
+        return openSessions.entrySet().stream()
                 .map(entry -> new Stream(
                         entry.getKey().plan(),
                         entry.getKey().node(),
@@ -197,19 +209,29 @@ public final class SessionLog implements NetworkObserver {
             var retry = new Retry(finished.session(), finished.table(), finished.sequence(), finished.offset());
             sessionOf(retry, from, to).ifPresent(session -> session.rewind(clock.get(), to, retry));
         }
-        if (message instanceof StreamMessage streamMessage && shouldLog(from, to, streamMessage)) {
-
-            events.accept(new RunEvent.MessageSent(
-                    clock.get(),
-                    from,
-                    to,
-                    streamMessage.kind(),
-                    streamMessage.session().plan(),
-                    ranges(streamMessage),
-                    summaries(streamMessage).stream().mapToInt(Summary::files).sum(),
-                    streamMessage instanceof File file ? file.header().bytes() - file.offset() : 0,
-                    streamMessage instanceof SessionFailed failed ? failed.reason() : ""));
+        if (message instanceof StreamMessage streamMessage && isLoggable(streamMessage)) {
+            log(from, to, streamMessage);
         }
+    }
+
+    private void log(NodeId from, NodeId to, StreamMessage message) {
+        if (isAboutFile(message)) {
+            var key = message.session() + " " + from + " " + to + " " + message.kind();
+            int count = fileMessageCounts.merge(key, 1, Integer::sum);
+            if (count > MAX_FILES_LOGGED) {
+                return;
+            }
+        }
+        events.accept(new RunEvent.MessageSent(
+                clock.get(),
+                from,
+                to,
+                message.kind(),
+                message.session().plan(),
+                rangeCount(message),
+                summaries(message).stream().mapToInt(Summary::files).sum(),
+                message instanceof File file ? file.header().bytes() - file.offset() : 0,
+                message instanceof SessionFailed failed ? failed.reason() : ""));
     }
 
     /** Counts sending a chunk as activity: a sender that can send is not waiting for its peer. */
@@ -225,25 +247,24 @@ public final class SessionLog implements NetworkObserver {
     private Optional<OpenSession> sessionOf(StreamMessage streamMessage, NodeId from, NodeId to) {
         var id = streamMessage.session();
         return Optional.ofNullable(
-                open.get(new SessionKey(id.plan(), id.initiator(), from.equals(id.initiator()) ? to : from)));
+                openSessions.get(new SessionKey(id.plan(), id.initiator(), from.equals(id.initiator()) ? to : from)));
     }
 
-    private boolean shouldLog(NodeId from, NodeId to, StreamMessage streamMessage) {
-        if (streamMessage instanceof File
-                || streamMessage instanceof StreamMessage.Received
-                || streamMessage instanceof StreamFinished) {
-            var logged = filesLogged.computeIfAbsent(
-                    streamMessage.session() + " " + from + " " + to + " " + streamMessage.kind(), any -> new int[1]);
-            return ++logged[0] <= MAX_FILES_LOGGED;
-        }
-        boolean isSecond = streamMessage instanceof StreamInit init && !init.forOutgoing();
-        return !(streamMessage instanceof StreamMessage.Credit
-                || streamMessage instanceof StreamMessage.KeepAlive
-                || streamMessage instanceof StreamMessage.Listening
-                || isSecond);
+    private static boolean isAboutFile(StreamMessage message) {
+        return message instanceof File
+                || message instanceof StreamMessage.Received
+                || message instanceof StreamFinished;
     }
 
-    private static int ranges(StreamMessage streamMessage) {
+    private static boolean isLoggable(StreamMessage message) {
+        boolean isSecondInit = message instanceof StreamInit init && !init.forOutgoing();
+        boolean isConnectionControl = message instanceof StreamMessage.Credit
+                || message instanceof StreamMessage.KeepAlive
+                || message instanceof StreamMessage.Listening;
+        return !isSecondInit && !isConnectionControl;
+    }
+
+    private static int rangeCount(StreamMessage streamMessage) {
         return requests(streamMessage).stream()
                 .mapToInt(request -> request.ranges().size())
                 .sum();

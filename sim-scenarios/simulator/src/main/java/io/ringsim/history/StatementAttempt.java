@@ -66,8 +66,9 @@ public record StatementAttempt(
         return values;
     }
 
-    public StatementAttempt ended(Duration now, CqlReply answer) {
-        return new StatementAttempt(number, kind, table, key, row, level, via, start, now, answer);
+    /** Returns this attempt with its response, which arrived now. */
+    public StatementAttempt ended(Duration now, CqlReply reply) {
+        return new StatementAttempt(number, kind, table, key, row, level, via, start, now, reply);
     }
 
     public RequestRef ref() {

@@ -8,6 +8,7 @@ import io.ringsim.metric.Measurements;
 import io.ringsim.metric.Period;
 import io.ringsim.process.NodeInspector;
 import io.ringsim.process.RingInspector;
+import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Impact;
 import io.ringsim.spi.RangeStreamer;
 import java.time.Duration;
@@ -31,17 +32,18 @@ import java.util.TreeMap;
  */
 final class StreamFlow {
     private static final int MEBIBYTE = 1 << 20;
+    private static final double NANOS_PER_SECOND = 1e9;
 
     /** Bytes are charged in batches, at the rates of the batch's end. */
     private static final Duration BATCH = Duration.ofMillis(100);
 
     /** A resource that was in use for less of the time has not limited a flow. */
-    private static final double BUSY_MIN = 0.6;
+    private static final double MIN_BUSY_SHARE = 0.6;
 
     /** Resources that were in use for at least this fraction of the time of the busiest count as equally busy. */
-    private static final double TIE = 0.9;
+    private static final double TIE_RATIO = 0.9;
 
-    private static final Set<Impact> STALLING = EnumSet.of(
+    private static final Set<Impact> STALLING_IMPACTS = EnumSet.of(
             Impact.PAUSED,
             Impact.DISK,
             Impact.PARTITION,
@@ -62,10 +64,10 @@ final class StreamFlow {
     private final NodeInspector receiver;
     private final Duration started;
     private Duration chargedAt;
-    private long uncharged;
+    private long unchargedBytes;
 
     /** The bytes that have arrived, and those that each end has reported for its ended sessions. */
-    private long arrived;
+    private long arrivedBytes;
 
     private long reportedByReceiver;
     private long reportedBySender;
@@ -76,13 +78,13 @@ final class StreamFlow {
     /** Whether a file was announced on the messaging network, so that its content is in chunks. */
     private boolean hasChunks;
 
-    private int sessions;
+    private int openSessions;
     private boolean hasEnded;
     private final Map<Kind, Limit> threadLimits = new EnumMap<>(Kind.class);
     private final Map<String, Long> fileOffsets = new HashMap<>();
 
     /** The seconds of the resources that all flows of a node share. The limits have no time. */
-    private final Map<Limit, Double> shared = new LinkedHashMap<>();
+    private final Map<Limit, Double> sharedSeconds = new LinkedHashMap<>();
 
     /** The seconds of the resources that each session has to itself, and of the utilization by all work. */
     private final Map<Limit, Double> ownSeconds = new LinkedHashMap<>();
@@ -102,7 +104,7 @@ final class StreamFlow {
     }
 
     boolean hasData() {
-        return !shared.isEmpty();
+        return !sharedSeconds.isEmpty();
     }
 
     boolean hasEnded() {
@@ -118,7 +120,7 @@ final class StreamFlow {
     }
 
     void onSessionPrepared() {
-        sessions++;
+        openSessions++;
     }
 
     void onFileSent(TableId table, boolean isEntireSSTable) {
@@ -132,10 +134,10 @@ final class StreamFlow {
     }
 
     void onReceived(RangeStreamer.Progress progress) {
-        var before = fileOffsets.put(progress.file(), progress.bytes());
-        long bytes = Math.max(0, progress.bytes() - (before == null ? 0 : before));
-        uncharged += bytes;
-        arrived += bytes;
+        var previousOffset = fileOffsets.put(progress.file(), progress.bytes());
+        long bytes = Math.max(0, progress.bytes() - (previousOffset == null ? 0 : previousOffset));
+        unchargedBytes += bytes;
+        arrivedBytes += bytes;
         if (ring.now().minus(chargedAt).compareTo(BATCH) >= 0) {
             charge();
         }
@@ -143,11 +145,11 @@ final class StreamFlow {
 
     /** Adds the bytes that have arrived, but that an end has not reported: its session is open or has failed, or it has crashed. */
     void addUnreported(List<Measurements.Session> reports) {
-        if (arrived > reportedByReceiver) {
+        if (arrivedBytes > reportedByReceiver) {
             reports.add(new Measurements.Session(
-                    receiver.id(), isBetweenDatacenters(), period(), arrived - reportedByReceiver, 0, 0));
+                    receiver.id(), isBetweenDatacenters(), period(), arrivedBytes - reportedByReceiver, 0, 0));
         }
-        long unsent = Math.max(arrived, reportedByReceiver) - reportedBySender;
+        long unsent = Math.max(arrivedBytes, reportedByReceiver) - reportedBySender;
         if (unsent > 0) {
             reports.add(new Measurements.Session(sender.id(), isBetweenDatacenters(), period(), 0, unsent, 0));
         }
@@ -160,7 +162,7 @@ final class StreamFlow {
     /** Returns the flow of the next sessions between the same nodes, which takes over the counts of bytes. */
     StreamFlow successor() {
         var next = new StreamFlow(ring, load, sender, receiver);
-        next.arrived = Math.max(arrived, reportedByReceiver);
+        next.arrivedBytes = Math.max(arrivedBytes, reportedByReceiver);
         next.reportedByReceiver = reportedByReceiver;
         next.reportedBySender = reportedBySender;
         return next;
@@ -169,20 +171,20 @@ final class StreamFlow {
     void onSessionEnded(long bytesReceived) {
         reportedByReceiver += bytesReceived;
         charge();
-        sessions = Math.max(0, sessions - 1);
-        hasEnded = sessions == 0;
+        openSessions = Math.max(0, openSessions - 1);
+        hasEnded = openSessions == 0;
         if (hasEnded) {
             fileOffsets.clear();
         }
     }
 
     private void charge() {
-        if (uncharged > 0) {
+        if (unchargedBytes > 0) {
             chargeThrottles();
             chargeHardware();
             chargeSession();
             chargeUtilization(new Period(chargedAt, ring.now()).seconds());
-            uncharged = 0;
+            unchargedBytes = 0;
             chargedAt = ring.now();
         }
     }
@@ -190,50 +192,74 @@ final class StreamFlow {
     private void chargeThrottles() {
         var limits = sender.tuningAt(ring.now()).streaming().throughput();
         boolean hasOwnThrottles = isEntire && limits.entire().isPresent();
-        var applied = hasOwnThrottles ? limits.entire().orElseThrow() : limits;
-        add(shared, hasOwnThrottles ? Kind.ENTIRE_THROTTLE : Kind.THROTTLE, sender, applied.outbound(), 1);
+        var throttles = hasOwnThrottles ? limits.entire().orElseThrow() : limits;
+        chargeShared(hasOwnThrottles ? Kind.ENTIRE_THROTTLE : Kind.THROTTLE, sender, throttles.outbound());
         if (isBetweenDatacenters()) {
             var kind = hasOwnThrottles ? Kind.ENTIRE_INTER_DC_THROTTLE : Kind.INTER_DC_THROTTLE;
-            add(shared, kind, sender, applied.interDc(), 1);
+            chargeShared(kind, sender, throttles.interDc());
         }
     }
 
     private void chargeHardware() {
-        add(shared, Kind.DISK_READ, sender, sender.settings().storage().readBytesPerSecond(), 1);
-        add(shared, Kind.DISK_WRITE, receiver, receiver.settings().storage().writeBytesPerSecond(), 1);
+        chargeShared(Kind.DISK_READ, sender, sender.settings().storage().readBytesPerSecond());
+        chargeShared(Kind.DISK_WRITE, receiver, receiver.settings().storage().writeBytesPerSecond());
+
+        // The sender's interface comes first, then the receiver's, then any links between them.
         var uses = ring.network().uses(sender.id(), receiver.id());
-        add(shared, Kind.NETWORK_OUT, sender, rate(uses.get(0).nanosPerByte()), 1);
-        add(shared, Kind.NETWORK_IN, receiver, rate(uses.get(1).nanosPerByte()), 1);
+        chargeShared(Kind.NETWORK_OUT, sender, rate(uses.get(0).nanosPerByte()));
+        chargeShared(Kind.NETWORK_IN, receiver, rate(uses.get(1).nanosPerByte()));
         for (var link : uses.subList(2, uses.size())) {
-            add(shared, Kind.LINK, receiver, rate(link.nanosPerByte()), 1);
+            chargeShared(Kind.LINK, receiver, rate(link.nanosPerByte()));
+        }
+    }
+
+    private void chargeShared(Kind kind, NodeInspector node, long bytesPerSecond) {
+        if (bytesPerSecond > 0) {
+            var limit = new Limit(kind, node.id(), bytesPerSecond, Duration.ZERO);
+            sharedSeconds.merge(limit, (double) unchargedBytes / bytesPerSecond, Double::sum);
         }
     }
 
     /** Data channels bypass the model of the CPU, and have the flow control of TCP instead of a window of chunks. */
     private void chargeSession() {
-        if (!hasChunks) {
-            return;
+        if (hasChunks) {
+            int parallelism = Math.max(1, openSessions);
+            chargeCpu(parallelism);
+            chargeLatency(parallelism);
         }
-        int parallel = Math.max(1, sessions);
-        double sending = (double) sender.settings().costs().cpuNanos(MEBIBYTE) / MEBIBYTE;
-        double receiving =
+    }
+
+    /** Charges the cores of the slower end. */
+    private void chargeCpu(int parallelism) {
+        double sendNanosPerByte = (double) sender.settings().costs().cpuNanos(MEBIBYTE) / MEBIBYTE;
+        double receiveNanosPerByte =
                 (double) receiver.settings().costs().receiveNanos(MEBIBYTE, isEntire, cost.rewriteCost()) / MEBIBYTE;
-        if (sending > receiving) {
-            add(ownSeconds, Kind.COPYING_CORE, sender, rate(sending), parallel);
+        if (sendNanosPerByte > receiveNanosPerByte) {
+            long bytesPerSecond = rate(sendNanosPerByte);
+            if (bytesPerSecond > 0) {
+                var limit = new Limit(Kind.COPYING_CORE, sender.id(), bytesPerSecond, Duration.ZERO);
+                ownSeconds.merge(limit, (double) unchargedBytes / bytesPerSecond / parallelism, Double::sum);
+            }
         } else {
             // Tables differ in their cost, but take turns on the same threads.
             var kind = isEntire ? Kind.COPYING_CORE : Kind.REWRITING_THREADS;
             var limit = threadLimits.computeIfAbsent(
-                    kind, any -> new Limit(kind, receiver.id(), rate(receiving), Duration.ZERO));
-            ownSeconds.merge(limit, uncharged * receiving / 1e9 / cost.threads() / parallel, Double::sum);
+                    kind, any -> new Limit(kind, receiver.id(), rate(receiveNanosPerByte), Duration.ZERO));
+            ownSeconds.merge(
+                    limit,
+                    unchargedBytes * receiveNanosPerByte / NANOS_PER_SECOND / cost.threads() / parallelism,
+                    Double::sum);
         }
+    }
+
+    private void chargeLatency(int parallelism) {
         var chunks = ring.settings().streaming().chunks();
         ring.network().delaysIfClear(sender.id(), receiver.id()).ifPresent(delays -> {
             double nanosPerByte =
                     (double) delays.roundTrip() / chunks.windowBytes() + delays.retransmission() / chunks.bytesMax();
             ownSeconds.merge(
                     new Limit(Kind.LATENCY, receiver.id(), 0, Duration.ZERO),
-                    uncharged * nanosPerByte / 1e9 / parallel,
+                    unchargedBytes * nanosPerByte / NANOS_PER_SECOND / parallelism,
                     Double::sum);
         });
     }
@@ -252,46 +278,48 @@ final class StreamFlow {
     }
 
     private static long rate(double nanosPerByte) {
-        return nanosPerByte == 0 ? 0 : Math.round(1e9 / nanosPerByte);
-    }
-
-    private void add(Map<Limit, Double> seconds, Kind kind, NodeInspector node, long bytesPerSecond, int parallel) {
-        if (bytesPerSecond > 0) {
-            var limit = new Limit(kind, node.id(), bytesPerSecond, Duration.ZERO);
-            seconds.merge(limit, (double) uncharged / bytesPerSecond / parallel, Double::sum);
-        }
+        return nanosPerByte == 0 ? 0 : Math.round(NANOS_PER_SECOND / nanosPerByte);
     }
 
     /** Returns the time that faults have cost this flow, if any: the part of their time that no resource explains. */
-    Optional<Limit> stall(Collection<StreamFlow> rivals, List<FaultHistory.Period> faults) {
-        var obstacles = faults.stream()
-                .filter(fault -> STALLING.contains(fault.impact())
-                        && fault.isOn(sender.id(), receiver.id())
-                        && fault.overlaps(started, chargedAt))
-                .toList();
-        // TCP's backoff can double the time of a fault.
-        var disturbed = Period.union(obstacles.stream()
-                .map(fault -> new Period(
-                        fault.started(), fault.ended().multipliedBy(2).minus(fault.started())))
-                .toList());
-        var unexplained = period().length()
-                .minusNanos((long) (1e9 * Collections.max(seconds(rivals).values())));
-        var time = Collections.min(List.of(unexplained, Period.total(Period.intersect(disturbed, List.of(period())))));
-        return obstacles.stream()
+    Optional<Limit> stall(Collection<StreamFlow> competingFlows, List<FaultHistory.Period> faults) {
+        var stallingFaults = faults.stream().filter(this::canStall).toList();
+        var faultPeriods = Period.union(
+                stallingFaults.stream().map(StreamFlow::withBackoff).toList());
+        var faultTime = Period.total(Period.intersect(faultPeriods, List.of(period())));
+
+        double busiestSeconds = Collections.max(secondsByLimit(competingFlows).values());
+        var unexplainedTime = period().length().minusNanos((long) (NANOS_PER_SECOND * busiestSeconds));
+        var stallTime = Collections.min(List.of(unexplainedTime, faultTime));
+        if (stallTime.toSeconds() <= 0) {
+            return Optional.empty();
+        }
+
+        return stallingFaults.stream()
                 .max(Comparator.comparing(fault -> fault.ended().minus(fault.started())))
-                .filter(any -> time.toSeconds() > 0)
-                .map(fault -> new Limit(
-                        Kind.STALL,
-                        fault.isOn(sender.id()) && !fault.isOn(receiver.id()) ? sender.id() : receiver.id(),
-                        0,
-                        time));
+                .map(longestFault -> new Limit(Kind.STALL, stalledEnd(longestFault), 0, stallTime));
     }
 
-    private Map<Limit, Double> seconds(Collection<StreamFlow> rivals) {
+    private boolean canStall(FaultHistory.Period fault) {
+        return STALLING_IMPACTS.contains(fault.impact())
+                && fault.isOn(sender.id(), receiver.id())
+                && fault.overlaps(started, chargedAt);
+    }
+
+    /** TCP's backoff can double the time of a fault. */
+    private static Period withBackoff(FaultHistory.Period fault) {
+        return new Period(fault.started(), fault.ended().multipliedBy(2).minus(fault.started()));
+    }
+
+    private NodeId stalledEnd(FaultHistory.Period fault) {
+        return fault.isOn(sender.id()) && !fault.isOn(receiver.id()) ? sender.id() : receiver.id();
+    }
+
+    private Map<Limit, Double> secondsByLimit(Collection<StreamFlow> competingFlows) {
         var seconds = new LinkedHashMap<>(ownSeconds);
-        for (var flow : rivals) {
+        for (var flow : competingFlows) {
             double overlap = flow.period().fractionIn(period());
-            for (var limit : shared.keySet()) {
+            for (var limit : sharedSeconds.keySet()) {
                 seconds.merge(limit, overlap * flow.secondsOf(limit, this), Double::sum);
             }
         }
@@ -301,31 +329,32 @@ final class StreamFlow {
     /**
      * Returns the resources that have limited this flow: one, or several that were about equally busy.
      *
-     * @param rivals the flows that may have shared resources with this one, including this one
-     * @param stalled the time in which the flow waited for a fault to end
+     * @param competingFlows the flows that may have shared resources with this one, including this one
+     * @param stallTime the time in which the flow waited for a fault to end
      */
-    List<Limit> limits(Collection<StreamFlow> rivals, Duration stalled) {
-        var seconds = seconds(rivals);
-        double duration = period().seconds() - stalled.toNanos() / 1e9;
+    List<Limit> limits(Collection<StreamFlow> competingFlows, Duration stallTime) {
+        var seconds = secondsByLimit(competingFlows);
+        double duration = period().seconds() - stallTime.toNanos() / NANOS_PER_SECOND;
         double busiest = Math.min(duration, Collections.max(seconds.values()));
-        double busyMin = Math.max(BUSY_MIN * duration, TIE * busiest);
-        var busy = new TreeMap<Kind, Limit>();
+        double minBusySeconds = Math.max(MIN_BUSY_SHARE * duration, TIE_RATIO * busiest);
+        var busyLimits = new TreeMap<Kind, Limit>();
         seconds.forEach((limit, time) -> {
-            if (time >= busyMin) {
-                busy.putIfAbsent(limit.kind(), limit);
+            if (time >= minBusySeconds) {
+                busyLimits.putIfAbsent(limit.kind(), limit);
             }
         });
+
         // The utilization by all work includes this flow, so it explains only what nothing else does.
-        var specific = List.copyOf(busy.headMap(Kind.BUSY_DISK).values());
-        if (specific.isEmpty()) {
-            specific = alternating(seconds, busyMin);
+        var streamLimits = List.copyOf(busyLimits.headMap(Kind.BUSY_DISK).values());
+        if (streamLimits.isEmpty()) {
+            streamLimits = alternatingLimits(seconds, minBusySeconds);
         }
-        busy.put(Kind.SESSION_OVERHEAD, new Limit(Kind.SESSION_OVERHEAD, receiver.id(), 0, Duration.ZERO));
-        return specific.isEmpty() ? List.of(busy.firstEntry().getValue()) : specific;
+        busyLimits.put(Kind.SESSION_OVERHEAD, new Limit(Kind.SESSION_OVERHEAD, receiver.id(), 0, Duration.ZERO));
+        return streamLimits.isEmpty() ? List.of(busyLimits.firstEntry().getValue()) : streamLimits;
     }
 
-    /** Returns the limit of the entire SSTables and that of the others, if together they reach {@code busyMin} seconds. */
-    private static List<Limit> alternating(Map<Limit, Double> seconds, double busyMin) {
+    /** Returns the limit of the entire SSTables and that of the others, if together they reach {@code minBusySeconds} seconds. */
+    private static List<Limit> alternatingLimits(Map<Limit, Double> seconds, double minBusySeconds) {
         var limits = new ArrayList<Limit>();
         double sum = 0;
         for (var kinds : List.of(LIMITS_OF_SECTIONS, LIMITS_OF_ENTIRE_SSTABLES)) {
@@ -337,13 +366,13 @@ final class StreamFlow {
                 sum += busiest.get().getValue();
             }
         }
-        return sum >= busyMin ? limits : List.of();
+        return sum >= minBusySeconds ? limits : List.of();
     }
 
     /** Returns the seconds for which this flow has used a resource of another flow. A link is shared between its datacenters. */
     private double secondsOf(Limit limit, StreamFlow other) {
         if (limit.kind() != Kind.LINK) {
-            return shared.getOrDefault(limit, 0.0);
+            return sharedSeconds.getOrDefault(limit, 0.0);
         }
         boolean isSameRoute =
                 sender.location().datacenter().equals(other.sender.location().datacenter())
@@ -351,7 +380,8 @@ final class StreamFlow {
                                 .datacenter()
                                 .equals(other.receiver.location().datacenter());
         return isSameRoute
-                ? shared.getOrDefault(new Limit(Kind.LINK, receiver.id(), limit.bytesPerSecond(), Duration.ZERO), 0.0)
+                ? sharedSeconds.getOrDefault(
+                        new Limit(Kind.LINK, receiver.id(), limit.bytesPerSecond(), Duration.ZERO), 0.0)
                 : 0;
     }
 }

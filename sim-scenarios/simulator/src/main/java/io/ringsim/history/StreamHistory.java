@@ -39,7 +39,7 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
     private static final Duration NEVER = Duration.ofDays(-1);
 
     /** A message that has been under way for this long is not merely in transit. */
-    private static final Duration STALL_MIN = Duration.ofSeconds(1);
+    private static final Duration MIN_STALL = Duration.ofSeconds(1);
 
     /**
      * The facts about a failed session.
@@ -81,7 +81,7 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
         /** The views of the ends when the session opened. Comparing large rings is slow, so it waits for a failure. */
         private final List<RingView> views = new ArrayList<>();
 
-        private final Map<Direction, Duration> firstSent = new LinkedHashMap<>();
+        private final Map<Direction, Duration> firstSendTimes = new LinkedHashMap<>();
         private int openEnds;
         private @Nullable Duration failed;
         private @Nullable NodeId absentEnd;
@@ -100,7 +100,7 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
     private final ProcessHistory processes;
     private final boolean isConnectionShared;
     private final Map<SessionKey, Session> sessions = new HashMap<>();
-    private final Map<SessionKey, Session> open = new LinkedHashMap<>();
+    private final Map<SessionKey, Session> openSessions = new LinkedHashMap<>();
     private final Map<Direction, Duration> lastArrivals = new HashMap<>();
 
     /**
@@ -121,43 +121,48 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
     /** Records a step of either end of a session. */
     public void onStep(SessionStep step) {
         var key = key(step.session(), step.node(), step.peer());
-        var session = sessions.computeIfAbsent(key, this::opened);
+        var session = sessions.computeIfAbsent(key, this::newSession);
         if (session.failed != null) {
             return;
         }
         if (step.type() == SessionStep.Type.INITIALIZED) {
             session.openEnds++;
-            open.put(key, session);
-        } else if (step.type() == SessionStep.Type.COMPLETE && --session.openEnds == 0) {
-            session.views.clear();
-            open.remove(key);
+            openSessions.put(key, session);
+        } else if (step.type() == SessionStep.Type.COMPLETE) {
+            session.openEnds--;
+            if (session.openEnds == 0) {
+                session.views.clear();
+                openSessions.remove(key);
+            }
         } else if (step.type() == SessionStep.Type.FAILED) {
             session.failed = ring.now();
             if (isStalled(session)) {
                 recordLostConnection(session);
             }
             compareSchemas(session);
-            open.remove(key);
+            openSessions.remove(key);
         }
     }
 
-    private Session opened(SessionKey key) {
+    private Session newSession(SessionKey key) {
         var session = new Session(key, ring.now());
         for (var end : session.ends) {
             var state = ring.peek(ring.node(end));
-            // Until it has been replaced, its peers take a node with an empty disk for the member that it was.
-            boolean isEmptyPeer =
-                    end.equals(key.peer()) && ring.node(end).lastDiskLoss().isPresent();
-            if (state.isEmpty()
-                    || state.get().mode() == Mode.STARTING
-                    || (isEmptyPeer
-                            && state.get().record().readRejectionReason().isPresent())) {
+            if (state.isEmpty() || isAbsent(state.get(), end.equals(key.peer()))) {
                 session.absentEnd = end;
             } else {
                 session.views.add(state.get().knowledge().view());
             }
         }
         return session;
+    }
+
+    /** Returns whether a running end is still starting, or is a peer that has lost its disk and has not been replaced. */
+    private boolean isAbsent(Node.State state, boolean isPeer) {
+        // Until such a peer has been replaced, the other nodes treat it as the member that it was.
+        boolean isEmptyPeer = isPeer && ring.node(state.node()).lastDiskLoss().isPresent();
+        return state.mode() == Mode.STARTING
+                || (isEmptyPeer && state.record().readRejectionReason().isPresent());
     }
 
     private static boolean areDifferent(List<RingView> views) {
@@ -173,13 +178,13 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
     private void compareSchemas(Session session) {
         for (var end : session.ends) {
             ring.peek(ring.node(end)).ifPresent(state -> {
-                compare(session, state.schema());
-                state.record().metadata().schema().ifPresent(learned -> compare(session, learned));
+                findChangedTable(session, state.schema());
+                state.record().metadata().schema().ifPresent(learned -> findChangedTable(session, learned));
             });
         }
     }
 
-    private static void compare(Session session, Schema schema) {
+    private static void findChangedTable(Session session, Schema schema) {
         for (var table : session.tables) {
             if (schema.isObsolete(table) || schema.isBehind(table)) {
                 session.changedTable = table;
@@ -211,11 +216,11 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
     @Override
     public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
         if (message instanceof StreamMessage streamMessage && !(message instanceof StreamMessage.Chunk)) {
-            var session = open.get(key(streamMessage.session(), from, to));
+            var session = openSessions.get(key(streamMessage.session(), from, to));
             if (session == null) {
                 return;
             }
-            session.firstSent.putIfAbsent(new Direction(from, to), ring.now());
+            session.firstSendTimes.putIfAbsent(new Direction(from, to), ring.now());
             var summaries = SessionLog.summaries(streamMessage);
             if (!summaries.isEmpty()) {
                 summaries.forEach(summary -> session.tables.add(summary.table()));
@@ -236,7 +241,7 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
         if (!channel.type().equals(StreamMessage.class)) {
             return;
         }
-        for (var session : open.values()) {
+        for (var session : openSessions.values()) {
             if (session.ends.contains(node) && session.ends.contains(peer)) {
                 recordLostConnection(session);
             }
@@ -245,10 +250,10 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
 
     /** Returns whether nothing has arrived from an end since its first message, as while TCP backs off. */
     private boolean isStalled(Session session) {
-        for (var first : session.firstSent.entrySet()) {
+        for (var firstSend : session.firstSendTimes.entrySet()) {
             boolean hasArrived =
-                    lastArrivals.getOrDefault(first.getKey(), NEVER).compareTo(first.getValue()) >= 0;
-            if (!hasArrived && ring.now().minus(first.getValue()).compareTo(STALL_MIN) >= 0) {
+                    lastArrivals.getOrDefault(firstSend.getKey(), NEVER).compareTo(firstSend.getValue()) >= 0;
+            if (!hasArrived && ring.now().minus(firstSend.getValue()).compareTo(MIN_STALL) >= 0) {
                 return true;
             }
         }

@@ -24,8 +24,11 @@ public record DeclaredRequests(List<Series> series, List<Period> periods, Predic
 
     public static final DeclaredRequests NONE = new DeclaredRequests(List.of(), List.of(), any -> true);
 
+    /** A time after the end of any run. */
+    private static final Duration FOREVER = ChronoUnit.MILLENNIA.getDuration();
+
     /** Reduces a histogram to about 60 buckets, which are densest in its tail. */
-    private static final double COARSE = 0.1;
+    private static final double COARSE_MIN_SHARE = 0.1;
 
     /**
      * The reads or the writes of one table.
@@ -33,20 +36,40 @@ public record DeclaredRequests(List<Series> series, List<Period> periods, Predic
      * @param outcomes by the time from which they hold: each kind of outcome as a request, with its shares of the rate by
      *     the latency that is added to that request's own. The last entry is empty once the traffic has stopped.
      */
-    public record Series(RequestRate rate, NavigableMap<Duration, Map<MeasuredRequest, LatencyHistogram>> outcomes) {}
+    public record Series(RequestRate rate, NavigableMap<Duration, Map<MeasuredRequest, LatencyHistogram>> outcomes) {
+        /** Splits a period at each change of the outcomes, and adds one part for each piece and kind of outcome. */
+        private void addParts(Period period, List<Part> parts) {
+            var from = period.from();
+            while (from.compareTo(period.until()) < 0) {
+                var nextChange = Objects.requireNonNullElse(outcomes.higherKey(from), period.until());
+                var piece = new Period(from, nextChange).intersect(period);
+                double requests = rate.requestsBy(piece.until()) - rate.requestsBy(from);
+                var sharesByKind =
+                        Objects.requireNonNull(outcomes.floorEntry(from)).getValue();
+                sharesByKind.forEach((kind, shares) -> parts.add(new Part(piece, kind, shares, requests)));
+                from = piece.until();
+            }
+        }
+
+        private boolean isConstantIn(Period period) {
+            return rate.nextStage(period.from()).isEmpty()
+                    && outcomes.subMap(period.from(), false, period.until(), false)
+                            .isEmpty();
+        }
+    }
 
     /** A period in which one kind of outcome has constant shares of some requests. */
     private record Part(Period period, MeasuredRequest kind, LatencyHistogram shares, double requests) {}
 
     /** Returns the selected requests that arrive in the given periods. */
-    public DeclaredRequests in(List<Period> others) {
-        return new DeclaredRequests(series, Period.intersect(periods, others), filter);
+    public DeclaredRequests in(List<Period> otherPeriods) {
+        return new DeclaredRequests(series, Period.intersect(periods, otherPeriods), filter);
     }
 
     /** Returns the selected requests that are in a group. */
     DeclaredRequests in(RequestGroup.Dimension by, String name, List<? extends StepTimes> steps) {
         return by.isPhase()
-                ? in(by.periods(name, steps, ChronoUnit.MILLENNIA.getDuration()))
+                ? in(by.periods(name, steps, FOREVER))
                 : new DeclaredRequests(series, periods, filter.and(by.select(name, steps)));
     }
 
@@ -54,17 +77,7 @@ public record DeclaredRequests(List<Series> series, List<Period> periods, Predic
         var parts = new ArrayList<Part>();
         for (var traffic : series) {
             for (var period : periods) {
-                var from = period.from();
-                while (from.compareTo(period.until()) < 0) {
-                    var held = new Period(
-                                    from, Objects.requireNonNullElse(traffic.outcomes.higherKey(from), period.until()))
-                            .intersect(period);
-                    double requests = traffic.rate.requestsBy(held.until()) - traffic.rate.requestsBy(from);
-                    Objects.requireNonNull(traffic.outcomes.floorEntry(from))
-                            .getValue()
-                            .forEach((kind, shares) -> parts.add(new Part(held, kind, shares, requests)));
-                    from = held.until();
-                }
+                traffic.addParts(period, parts);
             }
         }
         parts.removeIf(part -> part.requests == 0 || !filter.test(part.kind));
@@ -87,17 +100,17 @@ public record DeclaredRequests(List<Series> series, List<Period> periods, Predic
 
     /** Returns fewer weighted requests, which are precise enough for a chart. */
     public List<MeasuredRequest> coarse() {
-        return requests(COARSE);
+        return requests(COARSE_MIN_SHARE);
     }
 
-    private List<MeasuredRequest> requests(double shareMin) {
+    private List<MeasuredRequest> requests(double minShare) {
         var counts = new LinkedHashMap<MeasuredRequest, LatencyHistogram>();
         for (var part : parts()) {
             counts.computeIfAbsent(part.kind, any -> new LatencyHistogram()).add(part.shares, part.requests);
         }
         var requests = new ArrayList<MeasuredRequest>();
         counts.forEach((kind, histogram) -> histogram.forEach(
-                shareMin,
+                minShare,
                 (latency, count) -> requests.add(
                         kind.standingFor(count, Duration.ZERO, kind.latency().plus(latency)))));
         return requests;
@@ -123,7 +136,7 @@ public record DeclaredRequests(List<Series> series, List<Period> periods, Predic
             gaps.add(new Period(from, served.from()));
             from = served.until();
         }
-        gaps.add(new Period(from, ChronoUnit.MILLENNIA.getDuration()));
+        gaps.add(new Period(from, FOREVER));
         return in(gaps).periodsOf(any -> true).stream()
                 .map(gap -> new RequestGroup.Outage(
                         gap.from(), gap.until(), in(List.of(gap)).stats().failed()))
@@ -132,14 +145,6 @@ public record DeclaredRequests(List<Series> series, List<Period> periods, Predic
 
     /** Returns whether there is declared traffic, and its rates and outcomes are the same throughout a period. */
     boolean isConstantIn(Period period) {
-        for (var traffic : series) {
-            if (traffic.rate.nextStage(period.from()).isPresent()
-                    || !traffic.outcomes
-                            .subMap(period.from(), false, period.until(), false)
-                            .isEmpty()) {
-                return false;
-            }
-        }
-        return !series.isEmpty();
+        return !series.isEmpty() && series.stream().allMatch(traffic -> traffic.isConstantIn(period));
     }
 }

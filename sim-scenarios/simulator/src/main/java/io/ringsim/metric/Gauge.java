@@ -29,21 +29,21 @@ public final class Gauge {
         private int count;
         private boolean isStale;
 
-        public void add(NodeId of, double value) {
+        public void add(NodeId nodeId, double value) {
             if (node == null || value > highest) {
                 highest = value;
-                node = of;
+                node = nodeId;
             }
             sum += value;
             count++;
         }
 
         /** Changes the value of a node that has been added. */
-        public void replace(NodeId of, double before, double value) {
-            isStale |= of.equals(node) && value < before;
-            sum -= before;
+        public void replace(NodeId nodeId, double oldValue, double value) {
+            isStale |= nodeId.equals(node) && value < oldValue;
+            sum -= oldValue;
             count--;
-            add(of, value);
+            add(nodeId, value);
         }
 
         /** Returns whether the highest value has been lowered, so that all nodes have to be tallied again. */
@@ -103,7 +103,7 @@ public final class Gauge {
     }
 
     /** Returns the samples that hold at some time in the periods, in time order. */
-    private List<Sample> in(List<Period> periods) {
+    private List<Sample> samplesIn(List<Period> periods) {
         var selected = new ArrayList<Sample>();
         for (var period : periods) {
             int first = indexAt(period.from());
@@ -120,13 +120,13 @@ public final class Gauge {
 
     /** Returns the earliest of the highest samples in the periods. */
     public Optional<Sample> peak(List<Period> periods) {
-        return Stream.concat(in(periods).stream(), forecast.apply(periods).stream())
+        return Stream.concat(samplesIn(periods).stream(), forecast.apply(periods).stream())
                 .reduce((best, next) -> next.highest > best.highest ? next : best);
     }
 
     /** Returns the last sample in the periods. */
     public Optional<Sample> end(List<Period> periods) {
-        return in(periods).stream().reduce((earlier, later) -> later);
+        return samplesIn(periods).stream().reduce((earlier, later) -> later);
     }
 
     /** Returns the mean over the nodes and over the periods, or NaN if they have no sample. */
@@ -136,9 +136,9 @@ public final class Gauge {
         for (var period : periods) {
             int last = indexAt(period.until());
             for (int i = Math.max(0, indexAt(period.from())); i <= last; i++) {
-                double held = heldIn(i, period).seconds();
-                sum += held * samples.get(i).mean;
-                seconds += held;
+                double heldSeconds = periodOfSample(i, period).seconds();
+                sum += heldSeconds * samples.get(i).mean;
+                seconds += heldSeconds;
             }
         }
         return seconds > 0 ? sum / seconds : end(periods).map(Sample::mean).orElse(Double.NaN);
@@ -151,14 +151,14 @@ public final class Gauge {
             int last = indexAt(period.until());
             for (int i = Math.max(0, indexAt(period.from())); i <= last; i++) {
                 if (samples.get(i).highest >= threshold) {
-                    parts.add(heldIn(i, period));
+                    parts.add(periodOfSample(i, period));
                 }
             }
         }
         return Period.union(parts);
     }
 
-    private Period heldIn(int index, Period period) {
+    private Period periodOfSample(int index, Period period) {
         var until = index + 1 < samples.size() ? samples.get(index + 1).at : period.until();
         return new Period(samples.get(index).at, until).intersect(period);
     }

@@ -4,11 +4,16 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.function.ObjLongConsumer;
 
-/** Weights by latency, in buckets that are at most 1.6 % wide. Not thread-safe. */
+/**
+ * A histogram of weights by latency, in buckets that are at most 1.6 % wide. As in HdrHistogram, each doubling of the latency
+ * is divided into the same number of equal buckets. The smallest buckets are one microsecond wide. Not thread-safe.
+ */
 public final class LatencyHistogram {
 
     /** Each doubling of the latency has 2 to the power of this number of buckets. */
     private static final int PRECISION_BITS = 6;
+
+    private static final long NANOS_PER_MICRO = 1000;
 
     private double[] weights = new double[0];
 
@@ -18,7 +23,7 @@ public final class LatencyHistogram {
     }
 
     private static int indexOf(long nanos) {
-        long micros = (nanos + 999) / 1000;
+        long micros = (nanos + NANOS_PER_MICRO - 1) / NANOS_PER_MICRO;
         int shift = Math.max(0, Long.SIZE - 1 - Long.numberOfLeadingZeros(micros) - PRECISION_BITS);
         return (shift << PRECISION_BITS) + (int) ((micros + (1L << shift) - 1) >> shift);
     }
@@ -57,29 +62,30 @@ public final class LatencyHistogram {
 
     /** Returns the latency at a percentile from 0 to 100, or zero if the histogram is empty. */
     public Duration percentile(double percent) {
-        double missing = total() * percent / 100;
+        double remainingWeight = total() * percent / 100;
         int index = 0;
-        for (; index < weights.length - 1 && weights[index] < missing; index++) {
-            missing -= weights[index];
+        while (index < weights.length - 1 && weights[index] < remainingWeight) {
+            remainingWeight -= weights[index];
+            index++;
         }
-        return Duration.ofNanos(1000 * microsOf(index));
+        return Duration.ofNanos(NANOS_PER_MICRO * microsOf(index));
     }
 
     /**
      * Passes the buckets to a consumer in ascending order, with whole counts whose sum is the rounded total.
      *
-     * @param shareMin a bucket is merged into the next one if it has a smaller share of the weight that is left
+     * @param minShare a bucket is merged into the next one if it has a smaller share of the weight that is left
      */
-    void forEach(double shareMin, ObjLongConsumer<Duration> consumer) {
+    void forEach(double minShare, ObjLongConsumer<Duration> consumer) {
         double total = total();
         double sum = 0;
-        long passed = 0;
+        long emittedCount = 0;
         for (int i = 0; i < weights.length; i++) {
             sum += weights[i];
-            long count = Math.round(sum) - passed;
-            if (count > 0 && count >= shareMin * (total - passed)) {
-                consumer.accept(Duration.ofNanos(1000 * microsOf(i)), count);
-                passed += count;
+            long count = Math.round(sum) - emittedCount;
+            if (count > 0 && count >= minShare * (total - emittedCount)) {
+                consumer.accept(Duration.ofNanos(NANOS_PER_MICRO * microsOf(i)), count);
+                emittedCount += count;
             }
         }
     }

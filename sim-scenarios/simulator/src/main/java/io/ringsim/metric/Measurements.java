@@ -33,6 +33,9 @@ public record Measurements(
         Gauges gauges,
         DiskGauges.Source disks) {
 
+    /** The distance between the starts of the overlapping minutes that {@link #worstMinute} compares. */
+    private static final Duration WORST_MINUTE_STEP = Duration.ofSeconds(15);
+
     /** An operation. A running one ends now. */
     public record Operation(String name, Period period, boolean isCompleted) {}
 
@@ -69,7 +72,7 @@ public record Measurements(
         Scope.ofDeclared(this)
                 .forEachWindow(
                         Duration.ofMinutes(1),
-                        Duration.ofSeconds(15),
+                        WORST_MINUTE_STEP,
                         (minute, scope) -> minutes.putIfAbsent(scope.stats(), minute));
         return Optional.ofNullable(minutes.lastEntry()).map(Map.Entry::getValue);
     }

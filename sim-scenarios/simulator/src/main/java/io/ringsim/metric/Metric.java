@@ -21,6 +21,11 @@ import org.apiguardian.api.API;
 public record Metric(String name, Unit unit, Direction direction, String description) {
     private static final String NUMBER = "\\d+(\\.\\d+)?";
 
+    private static final MathContext DISPLAY_PRECISION = new MathContext(3);
+
+    /** The decimal digits that a double represents exactly. Further digits are rounding noise. */
+    private static final MathContext CSV_PRECISION = new MathContext(15);
+
     /** The direction in which a value improves. */
     public enum Direction {
         /** As for a latency. */
@@ -69,12 +74,12 @@ public record Metric(String name, Unit unit, Direction direction, String descrip
     @API(status = API.Status.INTERNAL)
     public String format(double value) {
         return switch (unit) {
-            case SECONDS -> time(value);
-            case MILLISECONDS -> time(value / 1e3);
+            case SECONDS -> formatTime(value);
+            case MILLISECONDS -> formatTime(value / 1e3);
             case BYTES -> Amounts.bytes(Math.round(value));
-            case PERCENT -> percent(value).toPlainString() + "%";
-            case PER_SECOND -> number(value) + "/s";
-            case RATIO, COUNT -> number(value);
+            case PERCENT -> roundedPercent(value).toPlainString() + "%";
+            case PER_SECOND -> formatNumber(value) + "/s";
+            case RATIO, COUNT -> formatNumber(value);
         };
     }
 
@@ -105,7 +110,7 @@ public record Metric(String name, Unit unit, Direction direction, String descrip
     @API(status = API.Status.INTERNAL)
     public static String plain(double value) {
         return BigDecimal.valueOf(value)
-                .round(new MathContext(15))
+                .round(CSV_PRECISION)
                 .stripTrailingZeros()
                 .toPlainString();
     }
@@ -113,20 +118,20 @@ public record Metric(String name, Unit unit, Direction direction, String descrip
     /** Formats a fraction as a percentage with three significant digits, so that a small error rate is not printed as zero. */
     @API(status = API.Status.INTERNAL)
     public static String percentage(double fraction) {
-        return percent(100 * fraction).toPlainString() + "%";
+        return roundedPercent(100 * fraction).toPlainString() + "%";
     }
 
     /** Keeps three digits of the distance from 100 where that is small, so that 99.99 is not printed as 100. */
-    private static BigDecimal percent(double value) {
+    private static BigDecimal roundedPercent(double value) {
         return value > 99 && value < 100 ? BigDecimal.valueOf(100).subtract(rounded(100 - value)) : rounded(value);
     }
 
-    private static String number(double value) {
+    private static String formatNumber(double value) {
         return value < 100 ? rounded(value).toPlainString() : Amounts.count(Math.round(value));
     }
 
     /** Rounds to three significant digits, or from a minute on to seconds. */
-    private static String time(double seconds) {
+    private static String formatTime(double seconds) {
         return Amounts.duration(
                 seconds >= 60
                         ? Duration.ofSeconds(Math.round(seconds))
@@ -134,6 +139,6 @@ public record Metric(String name, Unit unit, Direction direction, String descrip
     }
 
     private static BigDecimal rounded(double value) {
-        return BigDecimal.valueOf(value).round(new MathContext(3)).stripTrailingZeros();
+        return BigDecimal.valueOf(value).round(DISPLAY_PRECISION).stripTrailingZeros();
     }
 }

@@ -23,6 +23,7 @@ public record MetricQuery(MetricTable.Row row, Metric metric, String subject, So
     /** Windows overlap, so that a burst on the border of two of them is not split in half. */
     private static final int WINDOWS_PER_LENGTH = 4;
 
+    /** The time at the end of the run over which {@link #readFinalState} measures. */
     private static final Duration FINAL_TIME = Duration.ofSeconds(10);
 
     /** A mean needs as many requests as the percentile that leaves out this share. */
@@ -42,13 +43,11 @@ public record MetricQuery(MetricTable.Row row, Metric metric, String subject, So
 
     /** Returns the metric, under the name of its group of requests if it has exactly one. */
     public Metric namedMetric() {
-        return row.statistic().isPresent() && groups.size() == 1
-                ? MetricTable.query(
-                                row,
-                                groups.firstKey(),
-                                RequestGroup.word(groups.values().iterator().next()))
-                        .metric()
-                : metric;
+        if (row.statistic().isEmpty() || groups.size() != 1) {
+            return metric;
+        }
+        var groupName = RequestGroup.word(groups.values().iterator().next());
+        return MetricTable.query(row, groups.firstKey(), groupName).metric();
     }
 
     public boolean isOfDiskSpace() {
@@ -96,10 +95,11 @@ public record MetricQuery(MetricTable.Row row, Metric metric, String subject, So
         var readings = new EnumMap<Phase, Reading>(Phase.class);
         run.phases().forEach((phase, period) -> {
             var scope = wholeRun.in(period, period.until());
+            boolean isAfterWithDeclaredTraffic =
+                    phase == Phase.AFTER && !run.declared().series().isEmpty();
             if (canDecide(scope, bound)) {
                 readings.put(phase, read(scope));
-            } else if (period.length().toSeconds() > 0
-                    || (phase == Phase.AFTER && !run.declared().series().isEmpty())) {
+            } else if (period.length().toSeconds() > 0 || isAfterWithDeclaredTraffic) {
                 readings.put(phase, Reading.none("too few requests"));
             }
         });
@@ -119,27 +119,28 @@ public record MetricQuery(MetricTable.Row row, Metric metric, String subject, So
 
     private boolean canDecide(Scope scope, double bound) {
         var statistic = row.statistic().orElseThrow();
-        double allowed = switch (statistic) {
+        double allowedShare = switch (statistic) {
             case ERROR_RATE -> bound / 100;
             case AVAILABILITY -> 1 - bound / 100;
             case MEAN -> TAIL_OF_MEAN;
-
             default -> 1 - statistic.quantile();
         };
-        Predicate<MeasuredRequest> exceeds = metric.unit() == Metric.Unit.PERCENT
+        Predicate<MeasuredRequest> exceedsBound = metric.unit() == Metric.Unit.PERCENT
                 ? request -> !request.isSuccess()
                 : request -> request.latency().toNanos() / 1e6 > bound;
-        return scope.canDecide(allowed, exceeds);
+        return scope.canDecide(allowedShare, exceedsBound);
     }
 
     /** Returns the value in the state in which declared traffic has left the ring. That state would last, however short its part of the run. */
     public Optional<Reading> readFinalState(Measurements run) {
-        return run.extension().stream()
-                .map(added -> new Period(added.until().minus(FINAL_TIME), added.until()).intersect(added))
-                .map(last -> new Reading(
-                        read(scope(run).in(last, last.until())).value(), "at the end", Optional.of(last.from())))
-                .filter(Reading::hasValue)
-                .findFirst();
+        for (var extension : run.extension()) {
+            var finalPeriod = new Period(extension.until().minus(FINAL_TIME), extension.until()).intersect(extension);
+            var reading = read(scope(run).in(finalPeriod, finalPeriod.until()));
+            if (reading.hasValue()) {
+                return Optional.of(new Reading(reading.value(), "at the end", Optional.of(finalPeriod.from())));
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns the time since its first request in which the selected datacenter had no coordinator, so that its declared requests went elsewhere. */
@@ -148,18 +149,22 @@ public record MetricQuery(MetricTable.Row row, Metric metric, String subject, So
         if (datacenter == null) {
             return Duration.ZERO;
         }
+
         var declared = run.declared();
         for (var group : groups.entrySet()) {
-            declared = group.getKey() == Dimension.DATACENTER
-                    ? declared
-                    : declared.in(group.getKey(), group.getValue(), run.steps());
+            if (group.getKey() != Dimension.DATACENTER) {
+                declared = declared.in(group.getKey(), group.getValue(), run.steps());
+            }
         }
-        var local = declared.in(Dimension.DATACENTER, datacenter, List.of()).periodsOf(any -> true);
-        var sinceFirst = local.stream()
+
+        var localPeriods =
+                declared.in(Dimension.DATACENTER, datacenter, List.of()).periodsOf(any -> true);
+        var sinceFirstRequest = localPeriods.stream()
                 .limit(1)
                 .map(first -> new Period(first.from(), run.now()))
                 .toList();
-        return Period.total(declared.in(sinceFirst).periodsOf(any -> true)).minus(Period.total(local));
+        return Period.total(declared.in(sinceFirstRequest).periodsOf(any -> true))
+                .minus(Period.total(localPeriods));
     }
 
     Reading read(Scope scope) {

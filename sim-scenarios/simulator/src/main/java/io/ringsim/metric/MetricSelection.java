@@ -56,9 +56,8 @@ public record MetricSelection(List<String> patterns) {
     }
 
     private static List<Metric> matching(String pattern, List<Metric> metrics) {
-        var matches = Pattern.compile(
-                        Stream.of(pattern.split("\\*+", -1)).map(Pattern::quote).collect(Collectors.joining(".*")))
-                .asMatchPredicate();
+        var regex = Stream.of(pattern.split("\\*+", -1)).map(Pattern::quote).collect(Collectors.joining(".*"));
+        var matches = Pattern.compile(regex).asMatchPredicate();
         return metrics.stream()
                 .filter(metric -> matches.test(metric.name()) || matches.test(metric.column()))
                 .toList();

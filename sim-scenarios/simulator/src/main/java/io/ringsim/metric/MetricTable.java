@@ -108,12 +108,12 @@ public final class MetricTable {
     public record Subjects(Map<Source, List<String>> names, Map<Dimension, List<String>> groups) {}
 
     /** The results of a larger ring have no metrics of single nodes. Expectations and Java tests can still read them. */
-    private static final int NODES_LISTED = 16;
+    private static final int MAX_LISTED_NODES = 16;
 
     private static final String ALL_OPERATIONS = "operations.duration";
     private static final String CLIENTS = "clients.";
-    private static final Pattern OF_GROUP =
-            Pattern.compile("clients\\.(workload|type|level|datacenter|before|during|after)\\.(.+)\\.([^.]+)");
+    private static final Pattern GROUP_METRIC = Pattern.compile(
+            "clients\\.(?<dimension>workload|type|level|datacenter|before|during|after)\\.(?<group>.+)\\.(?<statistic>[^.]+)");
 
     public static final MetricTable BUILT_IN = new MetricTable(List.of());
 
@@ -134,57 +134,65 @@ public final class MetricTable {
     }
 
     private void addDurations() {
-        var total = lower(ALL_OPERATIONS, SECONDS, "Time from the first operation to the end of the last");
+        var total = lowerIsBetter(ALL_OPERATIONS, SECONDS, "Time from the first operation to the end of the last");
         add(total, Source.RUN, TOTAL, Scope::operationsDuration);
-        var operation = lower("OPERATION.duration", SECONDS, "Mean duration of a completed OPERATION");
+        var operation = lowerIsBetter("OPERATION.duration", SECONDS, "Mean duration of a completed OPERATION");
         rows.add(new Row(operation, Source.OPERATIONS, NONE, Scope::operationDuration));
-        var step = lower("step.STEP.duration", SECONDS, "Duration of the step STEP");
+        var step = lowerIsBetter("step.STEP.duration", SECONDS, "Duration of the step STEP");
         rows.add(new Row(step, Source.STEPS, NONE, Scope::stepDuration));
-        add(lower("run_time", SECONDS, "Virtual time of the run"), Source.RUN, TOTAL, Scope::length);
+        add(lowerIsBetter("run_time", SECONDS, "Virtual time of the run"), Source.RUN, TOTAL, Scope::length);
     }
 
     private void addStreams() {
         addBytes("streamed", "Data received by streaming", Session::bytesReceived);
         addBytes("streamed_out", "Data sent by streaming", Session::bytesSent);
         addBytes("streamed_between_dcs", "Data received from another datacenter", Session::bytesFromOtherDatacenter);
-        var retries = lower("file_retries", COUNT, "Streamed files that were sent again");
+        var retries = lowerIsBetter("file_retries", COUNT, "Streamed files that were sent again");
         rows.add(new Row(retries, Source.SESSIONS, TOTAL, Scope::retries));
-        var wait = lower("credit_wait", SECONDS, "Time that senders waited for credit, over all sessions");
+        var wait = lowerIsBetter("credit_wait", SECONDS, "Time that senders waited for credit, over all sessions");
         rows.add(new Row(wait, Source.SESSIONS, TOTAL, Scope::creditWait));
     }
 
     private void addSafety() {
         addDisk(BYTES, "disk space used", disks -> disks.bytes, disks -> disks.worstBytes);
         addDisk(PERCENT, "share of a disk in use", disks -> disks.percent, disks -> disks.worstPercent);
-        var balance = lower("balance", RATIO, "Highest load by ownership, against the mean of its datacenter");
+        var balance = lowerIsBetter("balance", RATIO, "Highest load by ownership, against the mean of its datacenter");
         add(balance, GAUGES, NONE, scope -> scope.end(scope.gauges().balance));
-        var skew = lower("skew.KEYSPACE", RATIO, "Highest ownership of KEYSPACE, against the mean of its datacenter");
+        var skew = lowerIsBetter(
+                "skew.KEYSPACE", RATIO, "Highest ownership of KEYSPACE, against the mean of its datacenter");
         rows.add(new Row(
                 skew,
                 Source.KEYSPACES,
                 NONE,
                 (scope, name) -> scope.end(scope.gauges().skewOf(name))));
-        var atRisk = lower("under_replicated", SECONDS, "Time during which a range lacked a live replica");
+        var atRisk = lowerIsBetter("under_replicated", SECONDS, "Time during which a range lacked a live replica");
         add(atRisk, GAUGES, TOTAL, Scope::timeUnderReplicated);
         addLevel("missing_replicas", COUNT, "number of replicas that a range lacked", gauges -> gauges.missingReplicas);
     }
 
     /** The subject is a node, or empty for the fullest disk. */
     private void addDisk(
-            Unit unit, String quantity, Function<DiskGauges, Gauge> judged, Function<DiskGauges, Gauge> worst) {
-        BiFunction<Scope, String, Reading> peak = (scope, node) -> scope.peak(judged.apply(scope.disks(node)));
-        BiFunction<Scope, String, Reading> end = (scope, node) -> scope.end(judged.apply(scope.disks(node)));
-        rows.add(new Row(lower(PEAK_DISK, unit, "Highest " + quantity), GAUGES, PEAK, peak));
-        rows.add(new Row(lower("disk_used.end", unit, "Highest " + quantity + ", at the end"), GAUGES, NONE, end));
+            Unit unit, String quantity, Function<DiskGauges, Gauge> expected, Function<DiskGauges, Gauge> worst) {
+        BiFunction<Scope, String, Reading> peak = (scope, node) -> scope.peak(expected.apply(scope.disks(node)));
+        BiFunction<Scope, String, Reading> end = (scope, node) -> scope.end(expected.apply(scope.disks(node)));
+        rows.add(new Row(lowerIsBetter(PEAK_DISK, unit, "Highest " + quantity), GAUGES, PEAK, peak));
         rows.add(new Row(
-                lower(WORST_DISK, unit, "Highest " + quantity + ", with the worst SSTable sizes"),
+                lowerIsBetter("disk_used.end", unit, "Highest " + quantity + ", at the end"), GAUGES, NONE, end));
+        rows.add(new Row(
+                lowerIsBetter(WORST_DISK, unit, "Highest " + quantity + ", with the worst SSTable sizes"),
                 GAUGES,
                 PEAK,
                 (scope, node) -> scope.peak(worst.apply(scope.disks(node)))));
         rows.add(new Row(
-                lower("node.NODE.disk_used.peak", unit, "Highest " + quantity + " on NODE"), Source.NODES, PEAK, peak));
+                lowerIsBetter("node.NODE.disk_used.peak", unit, "Highest " + quantity + " on NODE"),
+                Source.NODES,
+                PEAK,
+                peak));
         rows.add(new Row(
-                lower("node.NODE.disk_used.end", unit, "Final " + quantity + " on NODE"), Source.NODES, NONE, end));
+                lowerIsBetter("node.NODE.disk_used.end", unit, "Final " + quantity + " on NODE"),
+                Source.NODES,
+                NONE,
+                end));
     }
 
     private void addClients() {
@@ -246,12 +254,12 @@ public final class MetricTable {
                     ? "disk_busy"
                     : resource.name().toLowerCase(Locale.ROOT);
             var quantity = resource.label() + " utilization";
-            var peak = lower(name + ".peak", PERCENT, "Highest " + quantity + " of a node");
+            var peak = lowerIsBetter(name + ".peak", PERCENT, "Highest " + quantity + " of a node");
             add(peak, GAUGES, PEAK, scope -> scope.peak(scope.gauges().of(resource)));
-            var mean = lower(name + ".mean", PERCENT, "Mean " + quantity + " of all nodes");
+            var mean = lowerIsBetter(name + ".mean", PERCENT, "Mean " + quantity + " of all nodes");
             add(mean, GAUGES, NONE, scope -> scope.mean(scope.gauges().of(resource)));
-            var saturated =
-                    lower(name + ".saturated", SECONDS, "Time with a " + quantity + " of at least 98% on any node");
+            var saturated = lowerIsBetter(
+                    name + ".saturated", SECONDS, "Time with a " + quantity + " of at least 98% on any node");
             add(
                     saturated,
                     GAUGES,
@@ -260,11 +268,12 @@ public final class MetricTable {
         }
         addLevel("compaction_backlog", BYTES, "compaction backlog of a node", gauges -> gauges.compactionBacklog);
         addLevel("pending_hints", COUNT, "number of hints on a node", gauges -> gauges.pendingHints);
-        var drainTime = lower("pending_hints.drain_time", SECONDS, "Time to deliver the hints after the faults");
+        var drainTime =
+                lowerIsBetter("pending_hints.drain_time", SECONDS, "Time to deliver the hints after the faults");
         add(drainTime, GAUGES, TOTAL, Scope::drainTime);
     }
 
-    private static Metric lower(String name, Unit unit, String description) {
+    private static Metric lowerIsBetter(String name, Unit unit, String description) {
         return new Metric(name, unit, Direction.LOWER_IS_BETTER, description);
     }
 
@@ -273,14 +282,14 @@ public final class MetricTable {
     }
 
     private void addBytes(String name, String description, ToDoubleFunction<Session> bytes) {
-        var metric = lower(name, BYTES, description);
+        var metric = lowerIsBetter(name, BYTES, description);
         rows.add(new Row(metric, Source.SESSIONS, TOTAL, (scope, node) -> scope.ofSessions(node, bytes)));
     }
 
     private void addLevel(String name, Unit unit, String quantity, Function<Gauges, Gauge> gauge) {
-        var peak = lower(name + ".peak", unit, "Highest " + quantity);
+        var peak = lowerIsBetter(name + ".peak", unit, "Highest " + quantity);
         add(peak, GAUGES, PEAK, scope -> scope.peak(gauge.apply(scope.gauges())));
-        var end = lower(name + ".end", unit, "Highest " + quantity + ", at the end");
+        var end = lowerIsBetter(name + ".end", unit, "Highest " + quantity + ", at the end");
         add(end, GAUGES, NONE, scope -> scope.end(gauge.apply(scope.gauges())));
     }
 
@@ -302,21 +311,21 @@ public final class MetricTable {
 
     /** Returns what a metric computes from requests; empty if it has another source. */
     public Optional<RequestStatistic> statisticOf(Metric metric) {
-        return named(metric.name()).stream().findFirst().flatMap(query -> query.row().statistic);
+        return queriesNamed(metric.name()).stream().findFirst().flatMap(query -> query.row().statistic);
     }
 
     /** Returns the kind of operation whose duration a metric is, if any. */
     public Optional<OperationKind> operationOf(Metric metric) {
-        return named(metric.name()).stream()
+        return queriesNamed(metric.name()).stream()
                 .filter(query -> query.row().source == Source.OPERATIONS)
                 .findFirst()
                 .flatMap(query -> OperationKind.named(query.subject()));
     }
 
     /** Returns another statistic of the same group of requests. */
-    public Metric siblingOf(Metric ofRequests, RequestStatistic statistic) {
-        var row = named(statistic.metricName()).get(0).row();
-        return named(ofRequests.name()).get(0).groups().entrySet().stream()
+    public Metric siblingOf(Metric requestMetric, RequestStatistic statistic) {
+        var row = queriesNamed(statistic.metricName()).get(0).row();
+        return queriesNamed(requestMetric.name()).get(0).groups().entrySet().stream()
                 .findFirst()
                 .map(group -> query(row, group.getKey(), group.getValue()).metric())
                 .orElse(row.metric);
@@ -324,11 +333,12 @@ public final class MetricTable {
 
     /** Returns a short name of a metric for sentences and headings, such as {@code peak disk use}. Most have only their own name. */
     public static String titleOf(String name) {
-        var group = OF_GROUP.matcher(name);
-        if (group.matches()) {
-            return titleOf(CLIENTS + group.group(3)).replace(" latency", "")
-                    + (group.group(1).equals("level") ? " at " : " " + group.group(1) + " ")
-                    + group.group(2);
+        var parts = GROUP_METRIC.matcher(name);
+        if (parts.matches()) {
+            var dimension = parts.group("dimension");
+            return titleOf(CLIENTS + parts.group("statistic")).replace(" latency", "")
+                    + (dimension.equals("level") ? " at " : " " + dimension + " ")
+                    + parts.group("group");
         }
         return switch (name) {
             case PEAK_DISK, "disk_used" -> "peak disk use";
@@ -366,15 +376,15 @@ public final class MetricTable {
      * The name of a gauge, such as {@code cpu}, stands for its peak. Any subject and any group is accepted.
      */
     public List<MetricQuery> find(String name) {
-        var matches = named(name);
+        var matches = queriesNamed(name);
         for (var unit : Unit.values()) {
             if (matches.isEmpty() && name.endsWith(unit.suffix)) {
-                matches = named(name.substring(0, name.length() - unit.suffix.length()));
+                matches = queriesNamed(name.substring(0, name.length() - unit.suffix.length()));
                 matches.removeIf(query -> query.metric().unit() != unit);
             }
         }
         if (matches.isEmpty()) {
-            matches = named(name + ".peak");
+            matches = queriesNamed(name + ".peak");
             matches.removeIf(query -> query.row().growth != PEAK);
         }
         return matches;
@@ -388,17 +398,20 @@ public final class MetricTable {
                 .findFirst();
     }
 
-    private List<MetricQuery> named(String name) {
+    private List<MetricQuery> queriesNamed(String name) {
         var matches = new ArrayList<MetricQuery>();
-        var group = OF_GROUP.matcher(name);
-        if (group.matches()) {
-            var by = Dimension.valueOf(group.group(1).toUpperCase(Locale.ROOT));
-            named(CLIENTS + group.group(3)).forEach(plain -> matches.add(query(plain.row(), by, group.group(2))));
+        var parts = GROUP_METRIC.matcher(name);
+        if (parts.matches()) {
+            var dimension = Dimension.valueOf(parts.group("dimension").toUpperCase(Locale.ROOT));
+            for (var ungrouped : queriesNamed(CLIENTS + parts.group("statistic"))) {
+                matches.add(query(ungrouped.row(), dimension, parts.group("group")));
+            }
             return matches;
         }
         for (var row : rows) {
             // An earlier row with a fixed name hides a later one with a placeholder.
-            if (matches.isEmpty() || row.source.placeholder.isEmpty() || row.source == Source.NODES) {
+            boolean canBeHidden = !row.source.placeholder.isEmpty() && row.source != Source.NODES;
+            if (matches.isEmpty() || !canBeHidden) {
                 subjectIn(name, row).ifPresent(subject -> matches.add(query(row, subject)));
             }
         }
@@ -414,7 +427,8 @@ public final class MetricTable {
         int start = template.indexOf(row.source.placeholder);
         var suffix = template.substring(start + row.source.placeholder.length());
         int end = name.length() - suffix.length();
-        if (end <= start || !name.startsWith(template.substring(0, start)) || !name.endsWith(suffix)) {
+        boolean fitsTemplate = name.startsWith(template.substring(0, start)) && name.endsWith(suffix);
+        if (!fitsTemplate || end <= start) {
             return Optional.empty();
         }
         var subject = name.substring(start, end);
@@ -473,23 +487,31 @@ public final class MetricTable {
             return "use disk_used.peak for space, or " + name.replace("disk", "disk_busy")
                     + " for the time that the disk is busy";
         }
-        var similar = new ArrayList<String>();
-        Suggestion.closest(name, names).ifPresent(similar::add);
-        for (var candidate : names) {
-            var family = candidate.substring(0, Math.max(0, candidate.lastIndexOf('.')));
-            boolean isOfFamily = name.startsWith(family + ".")
-                    || Suggestion.closest(name, List.of(family)).isPresent();
-            boolean isRelated = (candidate.endsWith("." + name) && !candidate.startsWith("node."))
-                    || (!family.isEmpty() && isOfFamily);
-            if (isRelated && !OF_GROUP.matcher(candidate).matches() && !similar.contains(candidate)) {
-                similar.add(candidate);
-            }
+        var closest = Suggestion.closest(name, names);
+        if (closest.isPresent()) {
+            return "did you mean " + closest.get() + "?";
         }
-        if (similar.isEmpty()) {
+
+        var relatedNames = names.stream()
+                .filter(candidate -> isRelated(name, candidate)
+                        && !GROUP_METRIC.matcher(candidate).matches())
+                .distinct()
+                .toList();
+        if (relatedNames.isEmpty()) {
             return "use for example operations.duration, disk_used.peak or clients.p99; see docs/reference/run-metrics.md";
         }
-        boolean isTypo = Suggestion.closest(name, names).isPresent();
-        return "did you mean " + (isTypo ? similar.get(0) : String.join(" or ", similar)) + "?";
+        return "did you mean " + String.join(" or ", relatedNames) + "?";
+    }
+
+    /** Returns whether a name is the end of a candidate, or has or resembles the candidate's prefix up to its last dot. */
+    private static boolean isRelated(String name, String candidate) {
+        if (candidate.endsWith("." + name) && !candidate.startsWith("node.")) {
+            return true;
+        }
+        var family = candidate.substring(0, Math.max(0, candidate.lastIndexOf('.')));
+        return !family.isEmpty()
+                && (name.startsWith(family + ".")
+                        || Suggestion.closest(name, List.of(family)).isPresent());
     }
 
     private static MetricQuery query(Row row, String subject) {
@@ -525,10 +547,10 @@ public final class MetricTable {
                     row.source.placeholder.isEmpty() ? List.of("") : subjects.names.getOrDefault(row.source, List.of());
             names.forEach(name -> queries.add(query(row, RequestGroup.word(name))));
         }
-        var ofClients = rows.stream().filter(row -> row.source == REQUESTS).toList();
+        var clientRows = rows.stream().filter(row -> row.source == REQUESTS).toList();
         subjects.groups.forEach((by, names) -> {
             for (var name : names) {
-                ofClients.forEach(row -> queries.add(query(row, by, RequestGroup.word(name))));
+                clientRows.forEach(row -> queries.add(query(row, by, RequestGroup.word(name))));
             }
         });
         return queries;
@@ -538,15 +560,15 @@ public final class MetricTable {
     public Map<Metric, Double> values(Measurements run) {
         var ring = Scope.ofRing(run);
         var clients = Scope.ofClients(run);
-        var scopes = new LinkedHashMap<Map<Dimension, String>, Scope>();
+        var scopesByGroups = new LinkedHashMap<Map<Dimension, String>, Scope>();
         var values = new LinkedHashMap<Metric, Double>();
         var subjects = subjectsOf(run);
-        if (run.disks().nodes().size() > NODES_LISTED) {
+        if (run.disks().nodes().size() > MAX_LISTED_NODES) {
             subjects.names.remove(Source.NODES);
         }
         for (var query : queries(subjects)) {
             boolean isOfClients = query.row().source == REQUESTS;
-            var scope = isOfClients ? scopes.computeIfAbsent(query.groups(), clients::narrow) : ring;
+            var scope = isOfClients ? scopesByGroups.computeIfAbsent(query.groups(), clients::narrow) : ring;
             var reading = query.read(scope);
             if (reading.hasValue() && (!isOfClients || scope.requestCount().value() > 0)) {
                 values.put(query.metric(), reading.value());

@@ -27,14 +27,14 @@ public record Period(Duration from, Duration until) {
 
     /** Returns the time that both periods cover. Its length is negative if there is none. */
     Period intersect(Period other) {
-        return new Period(later(from, other.from), until.compareTo(other.until) < 0 ? until : other.until);
+        return new Period(max(from, other.from), until.compareTo(other.until) < 0 ? until : other.until);
     }
 
     /** Returns the time that both lists cover. */
-    public static List<Period> intersect(List<Period> periods, List<Period> others) {
+    public static List<Period> intersect(List<Period> periods, List<Period> otherPeriods) {
         var common = new ArrayList<Period>();
         for (var period : periods) {
-            others.forEach(other -> common.add(period.intersect(other)));
+            otherPeriods.forEach(other -> common.add(period.intersect(other)));
         }
         common.removeIf(period -> period.length().isNegative());
         return common;
@@ -62,7 +62,7 @@ public record Period(Duration from, Duration until) {
         for (var next : sorted) {
             int last = union.size() - 1;
             if (last >= 0 && union.get(last).contains(next.from)) {
-                union.set(last, new Period(union.get(last).from, later(union.get(last).until, next.until)));
+                union.set(last, new Period(union.get(last).from, max(union.get(last).until, next.until)));
             } else {
                 union.add(next);
             }
@@ -75,7 +75,7 @@ public record Period(Duration from, Duration until) {
         return periods.stream().map(Period::length).reduce(Duration.ZERO, Duration::plus);
     }
 
-    private static Duration later(Duration one, Duration other) {
+    private static Duration max(Duration one, Duration other) {
         return one.compareTo(other) > 0 ? one : other;
     }
 }

@@ -43,11 +43,11 @@ public enum Phase {
             var recovery = new Period(change.until(), change.until().plus(RECOVERY_TIME));
             parts.add(recovery.intersect(new Period(Duration.ZERO, end)));
         }
-        var busy = Period.union(changes);
-        for (int i = 1; i < busy.size(); i++) {
-            var quietFrom = busy.get(i - 1).until();
-            parts.add(new Period(quietFrom, busy.get(i).from()));
-            parts.add(new Period(busy.get(0).from(), quietFrom));
+        var changePeriods = Period.union(changes);
+        for (int i = 1; i < changePeriods.size(); i++) {
+            var quietFrom = changePeriods.get(i - 1).until();
+            parts.add(new Period(quietFrom, changePeriods.get(i).from()));
+            parts.add(new Period(changePeriods.get(0).from(), quietFrom));
         }
         parts.removeIf(part -> part.seconds() <= 0);
         return parts;

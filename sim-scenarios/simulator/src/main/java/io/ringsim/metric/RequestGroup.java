@@ -7,10 +7,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * The client metrics of the requests that have one property in common.
@@ -20,9 +20,9 @@ import java.util.stream.Stream;
  */
 public record RequestGroup(Dimension by, String name, RequestStats stats, List<Outage> outages) {
     /** Fewer failures in a row, or failures within a shorter time, are not reported as an outage. */
-    private static final int OUTAGE_REQUESTS_MIN = 5;
+    private static final int MIN_OUTAGE_REQUESTS = 5;
 
-    private static final Duration OUTAGE_MIN = Duration.ofSeconds(1);
+    private static final Duration MIN_OUTAGE_LENGTH = Duration.ofSeconds(1);
 
     public RequestGroup {
         outages = List.copyOf(outages);
@@ -61,27 +61,34 @@ public record RequestGroup(Dimension by, String name, RequestStats stats, List<O
 
         /** Returns the filter for a group. Steps with the same label form one phase, and a step that never started has none. */
         public Predicate<MeasuredRequest> select(String name, List<? extends StepTimes> steps) {
-            var named = stepsNamed(name, steps);
+            var matchingSteps = stepsNamed(name, steps);
             return switch (this) {
-                case DURING -> request -> named.stream().anyMatch(step -> phase(request, step) == DURING);
+                case DURING -> request -> matchingSteps.stream().anyMatch(step -> phase(request, step) == DURING);
                 case BEFORE, AFTER ->
-                    request -> !named.isEmpty() && named.stream().allMatch(step -> phase(request, step) == this);
+                    request -> !matchingSteps.isEmpty()
+                            && matchingSteps.stream().allMatch(step -> phase(request, step) == this);
                 default -> request -> isNamed(of(request), name);
             };
         }
 
         /** Returns the time of a phase of the steps with a label. Their first and last instants are neither before nor after. */
         List<Period> periods(String label, List<? extends StepTimes> steps, Duration now) {
-            var during = Period.union(stepsNamed(label, steps).stream()
+            var stepPeriods = Period.union(stepsNamed(label, steps).stream()
                     .map(step -> new Period(step.started(), step.ended()))
                     .toList());
-            if (this == DURING || during.isEmpty()) {
-                return during;
+            if (this == DURING || stepPeriods.isEmpty()) {
+                return stepPeriods;
             }
             return List.of(
                     this == BEFORE
-                            ? new Period(Duration.ZERO, during.get(0).from().minusNanos(1))
-                            : new Period(during.get(during.size() - 1).until().plusNanos(1), now));
+                            ? new Period(
+                                    Duration.ZERO, stepPeriods.get(0).from().minusNanos(1))
+                            : new Period(
+                                    stepPeriods
+                                            .get(stepPeriods.size() - 1)
+                                            .until()
+                                            .plusNanos(1),
+                                    now));
         }
 
         /** Returns the sorted values that the requests have for a property that is not a phase. */
@@ -117,20 +124,23 @@ public record RequestGroup(Dimension by, String name, RequestStats stats, List<O
     /** Returns the groups that have a request: first by each property, then by the phases of each step. */
     public static List<RequestGroup> of(
             List<MeasuredRequest> requests, DeclaredRequests declared, List<? extends StepTimes> steps) {
-        var ordered = requests.stream()
+        var requestsByArrival = requests.stream()
                 .sorted(Comparator.comparing(MeasuredRequest::arrival))
                 .toList();
         var groups = new ArrayList<RequestGroup>();
-        Stream.of(Dimension.values())
-                .filter(by -> !by.isPhase())
-                .forEach(by -> by.namesIn(declared.addedTo(ordered))
-                        .forEach(name -> groups.add(of(by, name, ordered, declared, steps))));
-        steps.stream()
-                .map(StepTimes::label)
-                .distinct()
-                .forEach(label -> Stream.of(Dimension.values())
-                        .filter(Dimension::isPhase)
-                        .forEach(by -> groups.add(of(by, label, ordered, declared, steps))));
+        var allRequests = declared.addedTo(requestsByArrival);
+        for (var property : EnumSet.range(Dimension.WORKLOAD, Dimension.ERROR)) {
+            for (var name : property.namesIn(allRequests)) {
+                groups.add(of(property, name, requestsByArrival, declared, steps));
+            }
+        }
+
+        for (var label : steps.stream().map(StepTimes::label).distinct().toList()) {
+            for (var phase : EnumSet.range(Dimension.BEFORE, Dimension.AFTER)) {
+                groups.add(of(phase, label, requestsByArrival, declared, steps));
+            }
+        }
+
         groups.removeIf(group -> group.stats.count() == 0);
         return groups;
     }
@@ -138,16 +148,17 @@ public record RequestGroup(Dimension by, String name, RequestStats stats, List<O
     private static RequestGroup of(
             Dimension by,
             String name,
-            List<MeasuredRequest> ordered,
+            List<MeasuredRequest> requestsByArrival,
             DeclaredRequests declared,
             List<? extends StepTimes> steps) {
-        var sent = ordered.stream().filter(by.select(name, steps)).toList();
-        var selected = declared.in(by, name, steps);
+        var sentInGroup =
+                requestsByArrival.stream().filter(by.select(name, steps)).toList();
+        var declaredInGroup = declared.in(by, name, steps);
         return new RequestGroup(
                 by,
                 name,
-                RequestStats.of(selected.addedTo(sent), any -> true),
-                by.isPhase() || by == Dimension.ERROR ? List.of() : outagesOf(sent, selected));
+                RequestStats.of(declaredInGroup.addedTo(sentInGroup), any -> true),
+                by.isPhase() || by == Dimension.ERROR ? List.of() : outagesOf(sentInGroup, declaredInGroup));
     }
 
     /** Returns a name as a part of a metric's name: {@code bootstrap-n7}. */
@@ -164,26 +175,26 @@ public record RequestGroup(Dimension by, String name, RequestStats stats, List<O
     }
 
     /** Returns the outages of requests that are in the order of their arrivals, and those of declared requests. */
-    static List<Outage> outagesOf(List<MeasuredRequest> ordered, DeclaredRequests declared) {
+    static List<Outage> outagesOf(List<MeasuredRequest> requestsByArrival, DeclaredRequests declared) {
         var outages = new ArrayList<>(declared.outages());
-        int first = 0;
-        for (int i = 0; i <= ordered.size(); i++) {
-            if (i == ordered.size() || ordered.get(i).isSuccess()) {
-                if (i - first >= OUTAGE_REQUESTS_MIN) {
+        int firstFailure = 0;
+        for (int i = 0; i <= requestsByArrival.size(); i++) {
+            if (i == requestsByArrival.size() || requestsByArrival.get(i).isSuccess()) {
+                if (i - firstFailure >= MIN_OUTAGE_REQUESTS) {
                     outages.add(new Outage(
-                            ordered.get(first).arrival(),
-                            ordered.get(i - 1).arrival(),
-                            MeasuredRequest.count(ordered.subList(first, i), any -> true)));
+                            requestsByArrival.get(firstFailure).arrival(),
+                            requestsByArrival.get(i - 1).arrival(),
+                            MeasuredRequest.count(requestsByArrival.subList(firstFailure, i), any -> true)));
                 }
-                first = i + 1;
+                firstFailure = i + 1;
             }
         }
-        outages.removeIf(outage -> outage.length().compareTo(OUTAGE_MIN) < 0);
+        outages.removeIf(outage -> outage.length().compareTo(MIN_OUTAGE_LENGTH) < 0);
         outages.sort(Comparator.comparing(Outage::from));
         return outages;
     }
 
-    /** Returns the name for a table row or a sentence: {@code QUORUM}, {@code workload east}, {@code during partition}. */
+    /** Returns the name for a table row or a sentence: {@code QUORUM}, {@code workload east}, {@code stepPeriods partition}. */
     public String label() {
         return by == Dimension.LEVEL || by == Dimension.TYPE ? name : by.word() + " " + name;
     }
@@ -203,27 +214,32 @@ public record RequestGroup(Dimension by, String name, RequestStats stats, List<O
         }
         var longest = Collections.max(outages, Comparator.comparing(Outage::length));
         if (2 * longest.failed() > stats.failed()) {
-            return label() + " failed for " + seconds(longest.length()) + ", from " + seconds(longest.from()) + " to "
-                    + seconds(longest.until())
+            return label() + " failed for " + formatSeconds(longest.length()) + ", from "
+                    + formatSeconds(longest.from()) + " to "
+                    + formatSeconds(longest.until())
                     + (outages.size() == 1 ? "" : " (the longest of " + outages.size() + " outages)");
         }
+        return intermittentFailures(requests, longest);
+    }
+
+    private String intermittentFailures(List<MeasuredRequest> requests, Outage longest) {
         var groupRequests = requests.stream().filter(by.select(name, List.of())).toList();
-        var failed = groupRequests.stream()
+        var failureTimes = groupRequests.stream()
                 .filter(request -> !request.isSuccess())
                 .map(MeasuredRequest::arrival)
                 .toList();
-        var from = Collections.min(failed);
-        var until = Collections.max(failed);
-        long meanwhile = MeasuredRequest.count(
-                groupRequests,
-                request -> request.arrival().compareTo(from) >= 0
-                        && request.arrival().compareTo(until) <= 0);
-        return label() + " failed intermittently for " + seconds(until.minus(from)) + ", from " + seconds(from) + " to "
-                + seconds(until) + " (" + Amounts.percentage((double) stats.failed() / meanwhile)
-                + " of its requests in that time, at most " + seconds(longest.length()) + " without a success)";
+        var from = Collections.min(failureTimes);
+        var until = Collections.max(failureTimes);
+        var period = new Period(from, until);
+        long requestsInPeriod = MeasuredRequest.count(groupRequests, request -> period.contains(request.arrival()));
+        return label() + " failed intermittently for " + formatSeconds(until.minus(from)) + ", from "
+                + formatSeconds(from) + " to "
+                + formatSeconds(until) + " (" + Amounts.percentage((double) stats.failed() / requestsInPeriod)
+                + " of its requests in that time, at most " + formatSeconds(longest.length()) + " without a success)";
     }
 
-    private static String seconds(Duration time) {
+    /** Formats a time, rounded to the nearest second. */
+    private static String formatSeconds(Duration time) {
         return Amounts.timestamp(Duration.ofSeconds(time.plusMillis(500).toSeconds()));
     }
 }

@@ -35,7 +35,10 @@ public enum RequestStatistic {
         return quantile;
     }
 
-    /** A sample misses rare events, and has too few requests in a window to tell anything but that they failed. */
+    /**
+     * Returns whether a sample of the requests is insufficient for this statistic. A sample misses rare events, and its few
+     * requests in one window show only failures reliably.
+     */
     public boolean needsEveryRequest(boolean isPerWindow) {
         return switch (this) {
             case FAILED, ERROR_RATE, AVAILABILITY, OUTAGE -> false;

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The periods and the requests of a run over which a metric is computed, and the computations. Not thread-safe. */
 final class Scope {
-    /** So many slow or failed requests in a small sample can be random. */
-    private static final int OUTLIERS_MAX = 2;
+    /** The number of slow or failed requests that a small sample can contain by coincidence. */
+    private static final int MAX_OUTLIERS = 2;
 
     private final Measurements run;
     private final List<Period> periods;
@@ -56,12 +56,12 @@ final class Scope {
     }
 
     private static List<Period> activeTime(Measurements run, List<MeasuredRequest> sent, DeclaredRequests declared) {
-        var active = new ArrayList<>(declared.periodsOf(any -> true));
+        var activePeriods = new ArrayList<>(declared.periodsOf(any -> true));
         if (!sent.isEmpty()) {
-            active.add(
+            activePeriods.add(
                     new Period(sent.get(0).arrival(), sent.get(sent.size() - 1).arrival()));
         }
-        return Period.spanning(active).map(List::of).orElse(run.whole());
+        return Period.spanning(activePeriods).map(List::of).orElse(run.whole());
     }
 
     /** Returns the time since an instant, and the requests that have ended in it. Does not read the older requests. */
@@ -79,20 +79,24 @@ final class Scope {
 
     /** Returns the part of this scope that is in all of the groups. */
     Scope narrow(Map<Dimension, String> groups) {
-        var kept = periods;
-        var selected = declared;
+        var selectedPeriods = periods;
+        var selectedDeclared = declared;
         Predicate<MeasuredRequest> filter = request -> true;
         for (var group : groups.entrySet()) {
             filter = filter.and(group.getKey().select(group.getValue(), run.steps()));
-            selected = selected.in(group.getKey(), group.getValue(), run.steps());
+            selectedDeclared = selectedDeclared.in(group.getKey(), group.getValue(), run.steps());
             if (group.getKey().isPhase()) {
-                kept = Period.intersect(kept, group.getKey().periods(group.getValue(), run.steps(), run.now()));
+                selectedPeriods = Period.intersect(
+                        selectedPeriods, group.getKey().periods(group.getValue(), run.steps(), run.now()));
             }
         }
-        if (selected.isEmpty() && !declared.isEmpty() && !run.extension().isEmpty()) {
-            kept = Period.intersect(kept, activeTime(run, requests, selected)); // workloads stop before the extension
+
+        // Workloads stop before the extension, so only declared traffic is active in that time.
+        boolean excludesDeclaredTraffic = selectedDeclared.isEmpty() && !declared.isEmpty();
+        if (excludesDeclaredTraffic && !run.extension().isEmpty()) {
+            selectedPeriods = Period.intersect(selectedPeriods, activeTime(run, requests, selectedDeclared));
         }
-        return new Scope(run, kept, requests.stream().filter(filter).toList(), selected);
+        return new Scope(run, selectedPeriods, requests.stream().filter(filter).toList(), selectedDeclared);
     }
 
     /**
@@ -119,10 +123,10 @@ final class Scope {
 
     /** Returns this scope without the copies of failed requests. In a short window, one copy would be a high error rate. */
     Scope withoutEstimatedFailures() {
-        var kept = requests.stream()
+        var keptRequests = requests.stream()
                 .filter(request -> request.isSuccess() || request.standsFor() == 0)
                 .toList();
-        return new Scope(run, periods, kept, declared);
+        return new Scope(run, periods, keptRequests, declared);
     }
 
     /** Returns one window, with the requests that arrive from its start and before the given time. */
@@ -183,17 +187,17 @@ final class Scope {
     }
 
     Reading stepDuration(String label) {
-        var named = RequestGroup.stepsNamed(label, run.steps()).stream()
+        var stepPeriods = RequestGroup.stepsNamed(label, run.steps()).stream()
                 .map(step -> new Period(step.started(), step.ended()))
                 .toList();
-        return meanDuration(named, "the step " + label + " has not run");
+        return meanDuration(stepPeriods, "the step " + label + " has not run");
     }
 
-    private Reading meanDuration(List<Period> intervals, String otherwise) {
+    private Reading meanDuration(List<Period> intervals, String emptyReason) {
         var ended =
                 intervals.stream().filter(period -> contains(period.until())).toList();
         if (ended.isEmpty()) {
-            return Reading.none(otherwise + (intervals.isEmpty() ? "" : " in that time"));
+            return Reading.none(emptyReason + (intervals.isEmpty() ? "" : " in that time"));
         }
         return Reading.of(
                 secondsOutsideExtension(ended) / ended.size(),
@@ -202,13 +206,11 @@ final class Scope {
 
     /** Returns the time of this scope that lies between the start of the first operation and the end of the last. */
     Reading operationsDuration() {
-        var busy = Period.union(
-                run.operations().stream().map(Measurements.Operation::period).toList());
-        if (busy.isEmpty()) {
-            return Reading.none("no operation has run");
-        }
-        var span = new Period(busy.get(0).from(), busy.get(busy.size() - 1).until());
-        return Reading.of(seconds(Period.intersect(periods, List.of(span))));
+        var operationPeriods =
+                run.operations().stream().map(Measurements.Operation::period).toList();
+        return Period.spanning(operationPeriods)
+                .map(span -> Reading.of(seconds(Period.intersect(periods, List.of(span)))))
+                .orElse(Reading.none("no operation has run"));
     }
 
     /**
@@ -253,28 +255,26 @@ final class Scope {
     }
 
     Reading peak(Gauge gauge) {
-        return reading(gauge.peak(periods), gauge.emptyReason, true);
+        return gauge.peak(periods).map(this::readingWithTime).orElse(Reading.none(gauge.emptyReason));
     }
 
     Reading end(Gauge gauge) {
-        return reading(gauge.end(periods), gauge.emptyReason, false);
+        return gauge.end(periods).map(Scope::readingOf).orElse(Reading.none(gauge.emptyReason));
     }
 
-    private Reading reading(Optional<Gauge.Sample> candidate, String otherwise, boolean hasTime) {
-        if (candidate.isEmpty()) {
-            return Reading.none(otherwise);
-        }
-        var sample = candidate.get();
-        var start = periods.get(0).from();
-        var at = sample.at().compareTo(start) < 0 ? start : sample.at();
+    private static Reading readingOf(Gauge.Sample sample) {
         var place = sample.node().map(node -> "on " + node).orElse("");
-        if (hasTime && sample.highest() > 0) {
-            return new Reading(
-                    sample.highest(),
-                    (place + " at " + Amounts.duration(at)).strip(),
-                    Optional.of(Collections.min(List.of(at, run.now()))));
-        }
         return Reading.of(sample.highest(), sample.highest() > 0 ? place : "");
+    }
+
+    private Reading readingWithTime(Gauge.Sample sample) {
+        var reading = readingOf(sample);
+        if (reading.value() > 0) {
+            var at = Collections.max(List.of(sample.at(), periods.get(0).from()));
+            var detail = (reading.detail() + " at " + Amounts.duration(at)).strip();
+            return new Reading(reading.value(), detail, Optional.of(Collections.min(List.of(at, run.now()))));
+        }
+        return reading;
     }
 
     Reading mean(Gauge gauge) {
@@ -316,11 +316,11 @@ final class Scope {
     /**
      * Returns whether the requests can decide an upper bound: they are so many that one may exceed it, or several do.
      *
-     * @param allowed the share of the requests that may exceed the bound
+     * @param allowedShare the share of the requests that may exceed the bound
      */
-    boolean canDecide(double allowed, Predicate<MeasuredRequest> exceeds) {
-        boolean areEnough = allowed == 0 || stats().count() >= Math.round(1 / allowed) || !declared.isEmpty();
-        return stats().count() > 0 && (areEnough || MeasuredRequest.count(requests, exceeds) > OUTLIERS_MAX);
+    boolean canDecide(double allowedShare, Predicate<MeasuredRequest> exceedsBound) {
+        boolean areEnough = allowedShare == 0 || stats().count() >= Math.round(1 / allowedShare) || !declared.isEmpty();
+        return stats().count() > 0 && (areEnough || MeasuredRequest.count(requests, exceedsBound) > MAX_OUTLIERS);
     }
 
     Reading latency(Function<RequestStats, Duration> statistic) {
@@ -370,9 +370,9 @@ final class Scope {
         long stale = 0;
         var oldest = Duration.ZERO;
         for (var request : requests) {
-            if (request.type() == RequestType.READ
-                    && request.isSuccess()
-                    && request.content().isPresent()) {
+            boolean isKeyRead =
+                    request.type() == RequestType.READ && request.content().isPresent();
+            if (isKeyRead && request.isSuccess()) {
                 var age = request.staleness().orElse(Duration.ZERO);
                 reads += request.weight();
                 stale += request.staleness().isPresent() ? request.weight() : 0;

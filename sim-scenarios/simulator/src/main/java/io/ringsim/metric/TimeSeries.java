@@ -16,16 +16,12 @@ import java.util.Map;
 public record TimeSeries(Duration window, Map<String, List<Double>> values, List<DiskRow> disks) {
     public static final TimeSeries EMPTY = new TimeSeries(Duration.ofSeconds(1), Collections.emptyMap(), List.of());
 
-    private static final int WINDOWS_MAX = 300;
+    private static final int MAX_WINDOWS = 300;
     private static final long[] ROUND_SECONDS = {1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600, 7200, 21_600, 86_400};
 
     /** Returns the series of all metrics that vary in time and have a value, in at most 300 windows of a round length. */
     public static TimeSeries of(Measurements run) {
-        int index = 0;
-        while (index < ROUND_SECONDS.length - 1 && run.now().toSeconds() >= ROUND_SECONDS[index] * WINDOWS_MAX) {
-            index++;
-        }
-        var series = of(run.table().varying(), Duration.ofSeconds(ROUND_SECONDS[index]), run);
+        var series = of(run.table().varying(), windowFor(run.now()), run);
         series.values.values().removeIf(values -> values.stream().allMatch(value -> value.isNaN()));
         return new TimeSeries(series.window, series.values, run.disks().rows());
     }
@@ -44,5 +40,14 @@ public record TimeSeries(Duration window, Map<String, List<Double>> values, List
             }
         }
         return new TimeSeries(window, values, List.of());
+    }
+
+    private static Duration windowFor(Duration runTime) {
+        for (long seconds : ROUND_SECONDS) {
+            if (runTime.toSeconds() < seconds * MAX_WINDOWS) {
+                return Duration.ofSeconds(seconds);
+            }
+        }
+        return Duration.ofSeconds(ROUND_SECONDS[ROUND_SECONDS.length - 1]);
     }
 }

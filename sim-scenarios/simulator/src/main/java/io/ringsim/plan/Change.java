@@ -117,9 +117,9 @@ public record Change(String name, Kind kind, Scenario scenario, int first, int c
 
     /** Returns a scenario whose model no longer names the nodes that only the omitted steps add. */
     private static Scenario withFewerSteps(Scenario base, List<Step> steps) {
-        var fewer = base.withTimeline(steps);
+        var reducedScenario = base.withTimeline(steps);
         var removedNodes = new TreeSet<>(base.nodes());
-        fewer.nodes().forEach(removedNodes::remove);
+        reducedScenario.nodes().forEach(removedNodes::remove);
         var disk = base.model().disk();
         var capacities = new TreeMap<>(disk.capacities());
         capacities.keySet().removeAll(removedNodes);
@@ -131,7 +131,7 @@ public record Change(String name, Kind kind, Scenario scenario, int first, int c
                 overrides.add(new ModelOverride(targets, override.isLink(), override.change()));
             }
         }
-        return fewer.withModel(base.model()
+        return reducedScenario.withModel(base.model()
                 .withOverrides(overrides)
                 .withDisk(new Model.Disk(disk.read(), disk.write(), disk.capacity(), capacities)));
     }
@@ -170,9 +170,9 @@ public record Change(String name, Kind kind, Scenario scenario, int first, int c
     Change on(TokenRing ring, long seed) {
         var tokens = new TreeMap<NodeId, List<Token>>();
         ring.members().forEach(member -> tokens.put(member.node(), member.tokens()));
-        UnaryOperator<RingSpec.Node> placed = node -> new RingSpec.Node(
+        UnaryOperator<RingSpec.Node> withRingTokens = node -> new RingSpec.Node(
                 node.node(), node.location(), node.numTokens(), tokens.getOrDefault(node.node(), node.tokens()));
-        return with(scenario.withRing(scenario.ring().mapNodes(ring.partitioner(), placed))
+        return with(scenario.withRing(scenario.ring().mapNodes(ring.partitioner(), withRingTokens))
                 .withSeed(seed));
     }
 
@@ -203,10 +203,10 @@ public record Change(String name, Kind kind, Scenario scenario, int first, int c
 
     /** Returns the change in which rewriting rows has the cost at one end of its range. */
     Change with(RewriteCost cost) {
-        UnaryOperator<KeyspaceSpec.Table> varied =
+        UnaryOperator<KeyspaceSpec.Table> withCost =
                 table -> table.withShape(table.shape().withRewriteCost(cost.of(table.shape())));
         var keyspaces = scenario.keyspaces().stream()
-                .map(keyspace -> keyspace.mapTables(varied))
+                .map(keyspace -> keyspace.mapTables(withCost))
                 .toList();
         var limits = scenario.limits();
         return with(scenario.withKeyspaces(keyspaces)
@@ -221,9 +221,9 @@ public record Change(String name, Kind kind, Scenario scenario, int first, int c
      * @param notes receives a sentence for each simplification
      */
     Change simplified(Consumer<String> notes) {
-        var simple = scenario.withExpect(List.of()).withRing(ringWithNewRacks());
+        var result = scenario.withExpect(List.of()).withRing(ringWithNewRacks());
         if (kind != Kind.TIMELINE) {
-            simple = simple.withLimits(
+            result = result.withLimits(
                     scenario.limits().with(TIME_MAX, scenario.limits().events()));
         }
         boolean needsClients = scenario.timeline().stream()
@@ -231,14 +231,15 @@ public record Change(String name, Kind kind, Scenario scenario, int first, int c
                         || step.start().guard().orElse(null) instanceof MetricCondition);
         if (!needsClients && !scenario.workloads().isEmpty()) {
             notes.accept("a plan leaves out the scenario's workloads and expectations; ringsim run has them");
-            simple = simple.withWorkloads(List.of());
+            result = result.withWorkloads(List.of());
         }
-        if (kind != Kind.TIMELINE && isLarge() && scenario.membership() == MembershipKind.GOSSIP) {
+        boolean isGossipTooSlow = isLarge() && scenario.membership() == MembershipKind.GOSSIP;
+        if (kind != Kind.TIMELINE && isGossipTooSlow) {
             notes.accept("the ring has more than " + SMALL_RING
                     + " nodes, so a model of the membership stands in for gossip");
-            simple = simple.withMembership(MembershipKind.CLUSTER);
+            result = result.withMembership(MembershipKind.CLUSTER);
         }
-        return with(simple);
+        return with(result);
     }
 
     boolean isLarge() {
@@ -250,21 +251,20 @@ public record Change(String name, Kind kind, Scenario scenario, int first, int c
         var datacenters = new LinkedHashMap<String, RingSpec.Datacenter>();
         scenario.ring().datacenters().forEach(dc -> datacenters.put(dc.name(), dc));
         for (var place : scenario.locations().values()) {
-            var existing = datacenters.get(place.datacenter());
-            var racks = new LinkedHashSet<>(existing == null ? List.<String>of() : existing.racks());
+            var datacenter = datacenters.computeIfAbsent(place.datacenter(), this::emptyDatacenter);
+            var racks = new LinkedHashSet<>(datacenter.racks());
             racks.add(place.rack());
             datacenters.put(
-                    place.datacenter(),
-                    existing == null
-                            ? new RingSpec.Datacenter(
-                                    place.datacenter(),
-                                    List.copyOf(racks),
-                                    scenario.ring().datacenters().get(0).numTokens(),
-                                    List.of())
-                            : new RingSpec.Datacenter(
-                                    existing.name(), List.copyOf(racks), existing.numTokens(), existing.nodes()));
+                    datacenter.name(),
+                    new RingSpec.Datacenter(
+                            datacenter.name(), List.copyOf(racks), datacenter.numTokens(), datacenter.nodes()));
         }
         return scenario.ring().withDatacenters(List.copyOf(datacenters.values()));
+    }
+
+    private RingSpec.Datacenter emptyDatacenter(String datacenter) {
+        return new RingSpec.Datacenter(
+                datacenter, List.of(), scenario.ring().datacenters().get(0).numTokens(), List.of());
     }
 
     /**
@@ -302,10 +302,12 @@ public record Change(String name, Kind kind, Scenario scenario, int first, int c
     }
 
     /** Returns whether the operator starts no further step after this one has ended. */
-    boolean endsWith(Step step, boolean works) {
-        return kind == Kind.SEQUENCE
-                ? !works
-                : isSubject(step) && (works || step.retry().isEmpty());
+    boolean endsWith(Step step, boolean hasSucceeded) {
+        if (kind == Kind.SEQUENCE) {
+            return !hasSucceeded;
+        }
+        boolean isRetried = !hasSucceeded && step.retry().isPresent();
+        return isSubject(step) && !isRetried;
     }
 
     /**
@@ -315,7 +317,8 @@ public record Change(String name, Kind kind, Scenario scenario, int first, int c
     boolean dependsOnTiming() {
         boolean isFirst = true;
         for (var step : scenario.timeline()) {
-            if (step.node().map(Change::crash).equals(Optional.of(step))) {
+            boolean isInitialCrash = step.node().map(Change::crash).equals(Optional.of(step));
+            if (isInitialCrash) {
                 continue;
             }
             boolean followsPrevious = step.start() instanceof Step.After after

@@ -1,11 +1,5 @@
 package io.ringsim.plan;
 
-import static io.ringsim.verdict.WarningKind.IDLE_PLUGIN;
-import static io.ringsim.verdict.WarningKind.MISSING_DATA;
-import static io.ringsim.verdict.WarningKind.NO_SPACE;
-import static io.ringsim.verdict.WarningKind.OPERATION;
-import static io.ringsim.verdict.WarningKind.UNCERTAIN_INPUT;
-
 import io.ringsim.balance.Topology;
 import io.ringsim.history.EmptySources;
 import io.ringsim.history.Risks;
@@ -20,7 +14,6 @@ import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.verdict.Warning;
-import io.ringsim.verdict.WarningKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -28,7 +21,6 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -56,10 +48,10 @@ public record Forecast(
     private static final int MIN_SAMPLES = 3;
     private static final int MAX_ITEMS = 20;
 
-    /** The tokens of the ring times the steps, summed over all samples. A ring counts as at least {@link #SMALL_RING} tokens. */
+    /** The tokens of the ring times the steps, summed over all samples. A ring counts as at least {@link #MIN_COUNTED_TOKENS} tokens. */
     private static final int SAMPLE_BUDGET = 7_000;
 
-    private static final int SMALL_RING = 1_000;
+    private static final int MIN_COUNTED_TOKENS = 1_000;
 
     /** The extent of a forecast. Each includes the ones before it. */
     public enum Scope {
@@ -73,11 +65,11 @@ public record Forecast(
 
     public record Durations(Duration low, Duration likely, Duration high) {
         /** Returns the range of the simulated durations, and of the steps' estimates. Concurrent steps share their delays. */
-        static Durations of(Duration likely, List<Plan> steps, List<Duration> varied) {
+        static Durations of(Duration likely, List<Plan> steps, List<Duration> variedDurations) {
             double sum = steps.stream()
                     .mapToDouble(step -> step.duration().toMillis())
                     .sum();
-            var durations = new ArrayList<>(varied);
+            var durations = new ArrayList<>(variedDurations);
             for (var cost : RewriteCost.values()) {
                 long delay = steps.stream()
                         .mapToLong(step -> step.delayAt(cost).toMillis())
@@ -117,30 +109,51 @@ public record Forecast(
      * @throws BadInputException if the change has no operation, or its simulation reaches a limit
      * @throws java.util.concurrent.CancellationException if a run is interrupted
      */
-    public static Forecast of(Change written, LoadedRing ring, Scope scope, Rehearsal.Runner runner) {
-        requireOperations(written.scenario(), ring);
-        return of(written, ring, scope, runner, false);
+    public static Forecast of(Change requestedChange, LoadedRing ring, Scope scope, Rehearsal.Runner runner) {
+        requireOperations(requestedChange.scenario(), ring);
+        return of(requestedChange, ring, scope, runner, false);
     }
 
     private static Forecast of(
-            Change written, LoadedRing ring, Scope scope, Rehearsal.Runner runner, boolean isRemedy) {
+            Change requestedChange, LoadedRing ring, Scope scope, Rehearsal.Runner runner, boolean isRemedy) {
         var notes = new LinkedHashSet<String>();
-        Change change = written.simplified(notes::add);
+        Change change = requestedChange.simplified(notes::add);
         var likely =
                 Rehearsal.of(change, scope != Scope.CHANGE, runner, isRemedy ? "the remedy" : "the change", !isRemedy);
 
-        boolean varies = scope == Scope.VARIATIONS;
-        var variations = new ArrayList<Rehearsal>();
-        if (varies && (likely.works() || change.dependsOnTiming())) {
-            variations.add(Rehearsal.of(change.with(RewriteCost.LOW), false, runner, "low estimate", false));
-            variations.add(Rehearsal.of(change.with(RewriteCost.HIGH), false, runner, "high estimate", false));
-        }
-        var samples = varies ? sample(change, likely, ring, runner) : Optional.<Samples>empty();
-        var unknowns = varies ? List.<String>of() : unknowns(change, ring);
+        boolean isVaried = scope == Scope.VARIATIONS;
+        var variations = isVaried ? simulateVariations(change, likely, runner) : List.<Rehearsal>of();
+        var samples = isVaried ? sample(change, likely, ring, runner) : Optional.<Samples>empty();
+        var unknowns = isVaried ? List.<String>of() : unknowns(change, ring);
+        notes.addAll(assumptions(change, likely, scope));
+        notes.addAll(advice(likely));
 
+        var remedy = withSourceDatacenter(likely)
+                .filter(any -> !isRemedy)
+                .map(alternative -> of(alternative, ring, scope, runner, true));
+        var warnings = new LinkedHashSet<>(Warning.ranked(ForecastWarnings.of(likely, variations, samples, ring)));
+        remedy.ifPresent(alternative -> warnings.addAll(alternative.warnings()));
+        var rankedWarnings = warnings.stream().sorted(Warning.BY_RANK).toList();
+        return new Forecast(likely, variations, samples, rankedWarnings, List.copyOf(notes), unknowns, remedy);
+    }
+
+    /** Simulates the lowest and the highest cost of streaming, unless the change fails regardless of timing. */
+    private static List<Rehearsal> simulateVariations(Change change, Rehearsal likely, Rehearsal.Runner runner) {
+        if (!likely.works() && !change.dependsOnTiming()) {
+            return List.of();
+        }
+        return List.of(
+                Rehearsal.of(change.with(RewriteCost.LOW), false, runner, "low estimate", false),
+                Rehearsal.of(change.with(RewriteCost.HIGH), false, runner, "high estimate", false));
+    }
+
+    private static List<String> assumptions(Change change, Rehearsal likely, Scope scope) {
+        var notes = new ArrayList<String>();
         if (likely.works()) {
             notes.add(RewriteCost.NOTE
-                    + (varies ? ", and include the variations that work" : "; they are not simulated"));
+                    + (scope == Scope.VARIATIONS
+                            ? ", and include the variations that work"
+                            : "; they are not simulated"));
         }
         if (change.isLarge() && likely.cleanup().size() > 1) {
             notes.add("the simulation cleans up all nodes at once, and the plan adds up their times");
@@ -148,14 +161,7 @@ public record Forecast(
         if (change.kind() == Change.Kind.TIMELINE && !likely.cleanup().isEmpty()) {
             notes.add("the verdict assumes that the cleanups, which the timeline lacks, follow its last operation");
         }
-        addAdvice(likely, notes);
-        var remedy = withSourceDatacenter(likely)
-                .filter(any -> !isRemedy)
-                .map(better -> of(better, ring, scope, runner, true));
-        var warnings = new LinkedHashSet<>(Warning.ranked(warnings(likely, variations, samples, ring)));
-        remedy.ifPresent(better -> warnings.addAll(better.warnings()));
-        var ranked = warnings.stream().sorted(Warning.BY_RANK).toList();
-        return new Forecast(likely, List.copyOf(variations), samples, ranked, List.copyOf(notes), unknowns, remedy);
+        return notes;
     }
 
     private static List<String> unknowns(Change change, LoadedRing ring) {
@@ -182,9 +188,9 @@ public record Forecast(
                     "the timeline has no operation to plan",
                     "add one, or name it: ringsim plan add --ring FILE");
         }
-        boolean recovers =
+        boolean hasUnsafeRecover =
                 actions.stream().anyMatch(action -> action.name().equals(OperationKind.UNSAFE_RECOVER.toString()));
-        if (recovers && scenario.profile() != Profile.RINGSIM) {
+        if (hasUnsafeRecover && scenario.profile() != Profile.RINGSIM) {
             throw BadInputException.in(
                     ring.file(),
                     "Cassandra " + scenario.profile() + " has no " + OperationKind.UNSAFE_RECOVER,
@@ -205,77 +211,10 @@ public record Forecast(
         return Optional.of(run.change().withSubject(action));
     }
 
-    private static List<Warning> warnings(
-            Rehearsal likely, List<Rehearsal> variations, Optional<Samples> samples, LoadedRing ring) {
-        var operations = likely.steps().stream().map(Plan::facts).toList();
-        var warnings = new ArrayList<>(Risks.of(
-                operations, likely.steps().get(0).before(), likely.last().after()));
-        for (var step : likely.steps()) {
-            if (step.attempts() > 1) {
-                var message = step.label() + " needs " + step.attempts()
-                        + " attempts; its time and bytes include all of them";
-                warnings.add(Warning.of(OPERATION, message, "", step.node()).withSubject(step.label()));
-            }
-        }
-        warnings.addAll(Risks.separate(UNCERTAIN_INPUT, "plan", uncertainties(likely, variations, samples, ring)));
-        // The run's risks also cover the steps that only prepare the change.
-        likely.result().warnings().stream()
-                .filter(warning ->
-                        warning.kind().origin() != WarningKind.Origin.CHANGE && warning.kind() != IDLE_PLUGIN)
-                .forEach(warnings::add);
-        if (!likely.works()) {
-            return warnings;
-        }
-        if (!likely.withoutData().isEmpty()) {
-            var message = "reads can miss data until rebuild or repair has run on " + names(likely.withoutData());
-            warnings.add(new Warning(
-                    MISSING_DATA, "afterwards", likely.withoutData(), 0, message, "run no cleanup before that"));
-        }
-        likely.shortage()
-                .ifPresent(space -> warnings.add(
-                        Warning.of(NO_SPACE, space.describe(), "", space.node()).withSubject("repair")));
-        if (likely.change().kind() != Change.Kind.SEQUENCE) {
-            for (var plan : likely.cleanup()) {
-                plan.shortage()
-                        .ifPresent(reason -> warnings.add(Warning.of(NO_SPACE, "cleanup: " + reason, "", plan.node())));
-            }
-            likely.cleanup().stream()
-                    .filter(plan -> !plan.verdict().works())
-                    .forEach(plan ->
-                            warnings.add(Warning.of(OPERATION, plan.label() + ": " + plan.reason(), "", plan.node())
-                                    .withSubject(plan.label())));
-        }
-        return warnings;
-    }
-
-    private static List<String> uncertainties(
-            Rehearsal likely, List<Rehearsal> variations, Optional<Samples> samples, LoadedRing ring) {
-        var warnings = new ArrayList<String>();
-        for (NodeId joining : ring.view().joining().keySet()) {
-            if (ring.isDown(joining)) {
-                warnings.add(
-                        joining + " is joining but down; the plan assumes that it is started again, and joins first");
-            }
-        }
-        for (int i = 0; i < variations.size(); i++) {
-            var varied = variations.get(i);
-            if (varied.works() != likely.works()) {
-                var amount = "with " + (i == 0 ? "the lowest" : "the highest") + " cost of streaming";
-                warnings.add(
-                        varied.works()
-                                ? "the change works " + amount
-                                : "the outcome depends on the timing: " + amount + ", "
-                                        + varied.failures().get(0));
-            }
-        }
-        samples.filter(spread -> spread.failing > 0 && spread.failing < spread.count)
-                .ifPresent(spread -> warnings.add("the outcome depends on the tokens: " + spread.failing + " of "
-                        + spread.count + " samples fail"));
-        return warnings;
-    }
-
-    private static void addAdvice(Rehearsal run, Set<String> notes) {
-        for (var step : run.change().kind() == Change.Kind.SEQUENCE ? List.<Plan>of() : run.steps()) {
+    private static List<String> advice(Rehearsal run) {
+        var notes = new ArrayList<String>();
+        List<Plan> steps = run.change().kind() == Change.Kind.SEQUENCE ? List.of() : run.steps();
+        for (var step : steps) {
             // The runbook repeats the advice for each bootstrap.
             if (step.verdict().works() && !step.operation().is(Bootstrap.class)) {
                 step.operation().request(Request.class).ifPresent(request -> notes.addAll(request.notes()));
@@ -285,13 +224,14 @@ public record Forecast(
         if (run.works() && !run.steps().get(0).before().ring().equals(after.ring())) {
             notes.addAll(Risks.unevenRacks(after));
         }
+        return notes;
     }
 
     /** Simulates the change with other tokens. Returns empty if all tokens are known. */
     private static Optional<Samples> sample(Change change, Rehearsal likely, LoadedRing ring, Rehearsal.Runner runner) {
         var rings = ring.samples();
         int work = change.scenario().timeline().size()
-                * Math.max(SMALL_RING, ring.view().ring().size());
+                * Math.max(MIN_COUNTED_TOKENS, ring.view().ring().size());
         int count = Math.min(
                 change.hasRandomTokens() ? MAX_SAMPLES : Math.min(MAX_SAMPLES, rings.size()),
                 Math.max(MIN_SAMPLES, SAMPLE_BUDGET / work));
@@ -366,13 +306,14 @@ public record Forecast(
 
     /** Returns the durations of the step with the given position in {@link #plans}. */
     public Durations duration(int step) {
-        var varied = new ArrayList<Duration>();
+        var variedDurations = new ArrayList<Duration>();
         for (var run : variations) {
-            if (run.works() && likely.works() && run.steps().size() == plans().size()) {
-                varied.add(run.steps().get(step).duration());
+            boolean hasSameSteps = run.steps().size() == plans().size();
+            if (run.works() && likely.works() && hasSameSteps) {
+                variedDurations.add(run.steps().get(step).duration());
             }
         }
-        return Durations.of(plans().get(step).duration(), List.of(plans().get(step)), varied);
+        return Durations.of(plans().get(step).duration(), List.of(plans().get(step)), variedDurations);
     }
 
     /** Returns the time to clean up one node after another. */

@@ -21,10 +21,10 @@ public final class ImportedTables {
     /** The name of the table that stands for the small STCS and TWCS tables of a keyspace. */
     public static final String SMALL_TABLES = "small_tables";
 
-    /** With more tables than this, all but the {@link #SEPARATE} largest are combined. */
+    /** With more tables than this, all but the {@link #SEPARATE_TABLES} largest are combined. */
     private static final int TABLES_MAX = 8;
 
-    private static final int SEPARATE = 3;
+    private static final int SEPARATE_TABLES = 3;
 
     /** More SSTables per node would slow down a plan without changing its bytes. */
     private static final int SSTABLES_MAX = 100;
@@ -33,24 +33,25 @@ public final class ImportedTables {
     private static final int SERIES_ROWS = 500;
 
     private static final int SERIES_ROW_BYTES = 27;
+    private static final int LOG2_MAX_ROW_BYTES = 10;
 
     private final List<ClusterTable> tables;
-    private final List<TableId> combined;
+    private final List<TableId> combinedTables;
 
     ImportedTables(List<ClusterTable> tables) {
         this.tables = tables;
-        this.combined = tables.stream()
+        this.combinedTables = tables.stream()
                 .sorted(Comparator.comparingLong(
                         table -> -Collections.max(table.bytes().values())))
-                .skip(tables.size() > TABLES_MAX ? SEPARATE : TABLES_MAX)
+                .skip(tables.size() > TABLES_MAX ? SEPARATE_TABLES : TABLES_MAX)
                 .map(ClusterTable::id)
                 .toList();
     }
 
     Optional<String> assumption() {
-        return combined.isEmpty()
+        return combinedTables.isEmpty()
                 ? Optional.empty()
-                : Optional.of("the " + combined.size()
+                : Optional.of("the " + combinedTables.size()
                         + " smallest tables are combined in each keyspace; their data does not expire");
     }
 
@@ -60,7 +61,8 @@ public final class ImportedTables {
             if (table.id().keyspace().equals(keyspace)) {
                 var spec = specOf(table);
                 var group = spec.shape().compaction().isSharded() ? "small_sharded_tables" : SMALL_TABLES;
-                groups.computeIfAbsent(combined.contains(table.id()) ? group : spec.name(), any -> new ArrayList<>())
+                groups.computeIfAbsent(
+                                combinedTables.contains(table.id()) ? group : spec.name(), any -> new ArrayList<>())
                         .add(spec);
             }
         }
@@ -79,24 +81,28 @@ public final class ImportedTables {
         var shape = shapeOf(table);
         var spec = withLoads(table.id().table(), table.bytes()).withShape(shape);
         var files = new TreeMap<NodeId, InitialFiles>();
-        table.files().forEach((node, listed) -> {
-            double scale = shape.compaction().isSharded() ? 0 : (double) spec.dataOn(node) / listed.sstableBytes();
-            files.put(
-                    node,
-                    listed.withSSTables(listed.sstables().stream()
-                            .map(size -> Math.round(size * scale))
-                            .filter(size -> size > 0)
-                            .toList()));
+        table.files().forEach((node, reportedFiles) -> {
+            double scale =
+                    shape.compaction().isSharded() ? 0 : (double) spec.dataOn(node) / reportedFiles.sstableBytes();
+            files.put(node, scaleSSTables(reportedFiles, scale));
         });
         files.values().removeIf(InitialFiles.UNKNOWN::equals);
         return spec.withFilesOfNodes(files);
+    }
+
+    private static InitialFiles scaleSSTables(InitialFiles files, double scale) {
+        return files.withSSTables(files.sstables().stream()
+                .map(size -> Math.round(size * scale))
+                .filter(size -> size > 0)
+                .toList());
     }
 
     private static TableShape shapeOf(ClusterTable table) {
         var stats = table.stats();
         var compaction = Compaction.named(table.compaction()).orElse(Compaction.SIZE_TIERED);
         long rows = Math.max(
-                stats.partitionBytes() >> 10, Math.min(SERIES_ROWS, stats.partitionBytes() / SERIES_ROW_BYTES));
+                stats.partitionBytes() >> LOG2_MAX_ROW_BYTES,
+                Math.min(SERIES_ROWS, stats.partitionBytes() / SERIES_ROW_BYTES));
         var shape = TableShape.DEFAULTS
                 .withCompaction(compaction)
                 .withCompressionRatio(stats.compressionRatio())
@@ -106,15 +112,15 @@ public final class ImportedTables {
         // The statistics are those of one node. A table that is scaled up to the loads has larger SSTables too.
         long load = Collections.max(table.bytes().values());
         double scale = Math.max(1, (double) Collections.min(table.bytes().values()) / Math.max(1, stats.bytes()));
-        long largest = Math.min(load, Math.round(scale * stats.maxSSTableBytes()));
+        long largestBytes = Math.min(load, Math.round(scale * stats.maxSSTableBytes()));
         if (compaction.isSharded()) {
-            return shape.withMaxSSTableBytes(largest)
+            return shape.withMaxSSTableBytes(largestBytes)
                     .withShardBytes(table.options().sstableBytes());
         }
         int count = Math.min(SSTABLES_MAX, stats.sstables());
         long minSSTableBytes = table.options().minSSTableBytes();
-        return shape.withMaxSSTableBytes(largest)
-                .withSstables(largest == 0 || count * largest >= load ? count : 0)
+        return shape.withMaxSSTableBytes(largestBytes)
+                .withSstables(largestBytes == 0 || count * largestBytes >= load ? count : 0)
                 .withMinSSTableBytes(minSSTableBytes > 0 ? minSSTableBytes : shape.minSSTableBytes());
     }
 
@@ -122,30 +128,41 @@ public final class ImportedTables {
     private static KeyspaceSpec.Table combine(String name, List<KeyspaceSpec.Table> group) {
         var loads = new TreeMap<NodeId, Long>();
         var files = new TreeMap<NodeId, InitialFiles>();
+        for (var table : group) {
+            table.exceptions().forEach((node, load) -> loads.merge(node, load, Long::sum));
+            for (var nodeFiles : table.filesOfNodes().entrySet()) {
+                files.merge(
+                        nodeFiles.getKey(),
+                        nodeFiles.getValue().withSSTables(List.of()),
+                        ImportedTables::sumOfSnapshots);
+            }
+        }
+        return withLoads(name, loads).withShape(combinedShape(group)).withFilesOfNodes(files);
+    }
+
+    /** Returns a shape whose compression ratio and rewrite cost are those of the tables, weighted by size. */
+    private static TableShape combinedShape(List<KeyspaceSpec.Table> group) {
         double bytes = 0;
-        double largest = 0;
+        double largestBytes = 0;
         double uncompressed = 0;
         double rewriteCost = 0;
         for (var table : group) {
-            table.exceptions().forEach((node, load) -> loads.merge(node, load, Long::sum));
-            table.filesOfNodes()
-                    .forEach((node, nodeFiles) ->
-                            files.merge(node, nodeFiles.withSSTables(List.of()), ImportedTables::sumOfSnapshots));
             double size = table.dataPerNode() + 1.0;
             bytes += size;
-            largest = Math.max(largest, size);
+            largestBytes = Math.max(largestBytes, size);
             uncompressed += size / table.shape().compressed(1);
             rewriteCost += size * table.shape().rewriteCost();
         }
+
+        int windows = (int) Math.min(Compaction.WINDOWS, bytes / largestBytes);
         var compaction = group.get(0).shape().compaction();
         var shape = compaction.isSharded()
                 ? TableShape.DEFAULTS.withCompaction(compaction)
-                : TableShape.DEFAULTS.withCompaction(Compaction.TIME_WINDOW).withSstables((int)
-                        Math.min(Compaction.WINDOWS, bytes / largest));
+                : TableShape.DEFAULTS.withCompaction(Compaction.TIME_WINDOW).withSstables(windows);
         if (group.stream().anyMatch(table -> table.shape().knowsRewriteCost())) {
             shape = shape.withCompressionRatio(bytes / uncompressed).withRewriteCost(rewriteCost / bytes);
         }
-        return withLoads(name, loads).withShape(shape).withFilesOfNodes(files);
+        return shape;
     }
 
     private static InitialFiles sumOfSnapshots(InitialFiles left, InitialFiles right) {

@@ -54,17 +54,17 @@ public final class Imports {
     /**
      * Returns a scenario that reproduces the imported ring. The reported loads become the data sizes of the keyspaces.
      */
-    public static Scenario scenario(String name, LoadedRing loaded) {
-        ImportedRing imported = loaded.imported().orElseThrow();
-        Profile profile = loaded.profile();
-        var tables = new ImportedTables(loaded.tables());
-        List<KeyspaceSpec> specs = Stream.concat(loaded.keyspaces().stream(), loaded.systemKeyspaces().stream())
+    public static Scenario scenario(String name, LoadedRing loadedRing) {
+        ImportedRing imported = loadedRing.imported().orElseThrow();
+        Profile profile = loadedRing.profile();
+        var tables = new ImportedTables(loadedRing.tables());
+        List<KeyspaceSpec> specs = Stream.concat(loadedRing.keyspaces().stream(), loadedRing.systemKeyspaces().stream())
                 .map(keyspace -> new KeyspaceSpec(
                         keyspace.name(),
                         Replications.written(keyspace.replication(), imported.datacenters()),
                         tables.of(keyspace.name())))
                 .toList();
-        return scenario(name, "", profile, ImportReader.ring(imported), specs, loaded.model())
+        return scenario(name, "", profile, ImportReader.ring(imported), specs, loadedRing.model())
                 .withTimeline(ImportReader.initialSteps(imported));
     }
 
@@ -72,32 +72,27 @@ public final class Imports {
      * Returns the model of an imported cluster. A member's capacity is its data plus the free space that df shows, because
      * other files occupy the rest of its disk. A new node gets the smallest disk.
      */
-    static Model model(LoadedRing loaded) {
-        Model model = loaded.config()
-                .map(config -> model(
-                        config,
-                        loaded.profile(),
-                        loaded.keyspaces().stream().map(Keyspace::name).toList()))
-                .orElseGet(() -> defaults(loaded.profile()));
-        List<ClusterTable> tables = loaded.tables();
+    static Model model(LoadedRing loadedRing) {
+        var keyspaceNames = loadedRing.keyspaces().stream().map(Keyspace::name).toList();
+        Model model = loadedRing
+                .config()
+                .map(config -> model(config, loadedRing.profile(), keyspaceNames))
+                .orElseGet(() -> defaults(loadedRing.profile()));
+
+        List<ClusterTable> tables = loadedRing.tables();
         var capacities = new TreeMap<NodeId, Long>();
-        loaded.disks().forEach((node, disk) -> {
-            if (loaded.view().ring().isMember(node)) {
-                capacities.put(
-                        node,
-                        Math.max(
-                                1,
-                                disk.free()
-                                        + tables.stream()
-                                                .mapToLong(table -> table.spaceOn(node))
-                                                .sum()));
+        loadedRing.disks().forEach((node, disk) -> {
+            if (loadedRing.view().ring().isMember(node)) {
+                long usedBytes =
+                        tables.stream().mapToLong(table -> table.spaceOn(node)).sum();
+                capacities.put(node, Math.max(1, disk.free() + usedBytes));
             }
         });
-        long smallest = loaded.disks().values().stream()
+        long smallestCapacity = loadedRing.disks().values().stream()
                 .mapToLong(DiskSpace::capacity)
                 .min()
                 .orElse(Model.Disk.UNKNOWN);
-        return model.withDisk(new Model.Disk(model.disk().read(), model.disk().write(), smallest, capacities));
+        return model.withDisk(new Model.Disk(model.disk().read(), model.disk().write(), smallestCapacity, capacities));
     }
 
     private static Model defaults(Profile profile) {
@@ -106,34 +101,41 @@ public final class Imports {
     }
 
     /** Returns a warning for each imported setting that the model replaces with a default. */
-    static List<String> unmodelled(LoadedRing loaded) {
+    static List<String> unmodelled(LoadedRing loadedRing) {
         var warnings = new ArrayList<String>();
-        loaded.tables().stream()
+        loadedRing.tables().stream()
                 .map(ClusterTable::compaction)
                 .distinct()
                 .filter(name -> !name.isEmpty() && Compaction.named(name).isEmpty())
                 .forEach(name -> warnings.add(name + " is not modelled, so its tables are treated as size-tiered."));
-        loaded.config().map(NodeConfig::topology).ifPresent(topology -> {
-            String name = topology.allocationKeyspace();
-            if (!name.isEmpty()
-                    && loaded.keyspaces().stream()
-                            .noneMatch(keyspace -> keyspace.name().equals(name))) {
-                warnings.add("allocate_tokens_for_keyspace has no effect, because keyspace " + name
-                        + " is unknown. Add --keyspace " + ShellWord.quoted(name) + ".");
-            }
-        });
-        loaded.config().ifPresent(config -> warnings.addAll(withoutEffect(config, loaded.profile())));
+        if (loadedRing.config().isEmpty()) {
+            return warnings;
+        }
+
+        NodeConfig config = loadedRing.config().get();
+        String allocationKeyspace = config.topology().allocationKeyspace();
+        boolean isKnown = loadedRing.keyspaces().stream().map(Keyspace::name).anyMatch(allocationKeyspace::equals);
+        if (!allocationKeyspace.isEmpty() && !isKnown) {
+            warnings.add("allocate_tokens_for_keyspace has no effect, because keyspace " + allocationKeyspace
+                    + " is unknown. Add --keyspace " + ShellWord.quoted(allocationKeyspace) + ".");
+        }
+        warnings.addAll(withoutEffect(config, loadedRing.profile()));
         return warnings;
     }
 
     /** Returns a scenario with {@code count} identically configured nodes. The first has the initial tokens, if there are any. */
     public static Scenario scenario(
-            String name, Profile profile, NodeConfig config, Partitioner partitioner, List<Token> initial, int count) {
+            String name,
+            Profile profile,
+            NodeConfig config,
+            Partitioner partitioner,
+            List<Token> initialTokens,
+            int count) {
         int defaultTokens = profile == Profile.V2_1 || profile == Profile.V3_11 ? 1 : profile.numTokens();
-        int numTokens = config.numTokens().orElse(initial.isEmpty() ? defaultTokens : initial.size());
+        int numTokens = config.numTokens().orElse(initialTokens.isEmpty() ? defaultTokens : initialTokens.size());
         var nodes = new ArrayList<RingSpec.Node>();
         for (int i = 1; i <= count; i++) {
-            var tokens = i == 1 ? initial : List.<Token>of();
+            var tokens = i == 1 ? initialTokens : List.<Token>of();
             nodes.add(new RingSpec.Node(
                     new NodeId("n" + i),
                     new Location(DATACENTER, "rack1"),

@@ -50,25 +50,18 @@ public record LoadedRing(
 
     /** Returns this ring, followed by other rings that fit the input equally well if its tokens are uncertain. */
     public List<LoadedRing> samples() {
-        return Stream.concat(
-                        Stream.of(this),
-                        ofCluster(ImportedCluster::alternatives).stream()
-                                .map(ring -> new LoadedRing(
-                                        file,
-                                        ring.view(),
-                                        keyspaces,
-                                        Optional.of(ring),
-                                        cluster,
-                                        profile,
-                                        version,
-                                        scenario,
-                                        scenarioRing)))
-                .toList();
+        var alternatives = ofCluster(ImportedCluster::alternatives).stream().map(this::withImportedRing);
+        return Stream.concat(Stream.of(this), alternatives).toList();
+    }
+
+    private LoadedRing withImportedRing(ImportedRing ring) {
+        return new LoadedRing(
+                file, ring.view(), keyspaces, Optional.of(ring), cluster, profile, version, scenario, scenarioRing);
     }
 
     /** Returns the file's scenario, or a scenario that reproduces the imported cluster. */
     public Scenario toScenario(String name) {
-        return scenario.map(written -> written.withName(name)).orElseGet(() -> Imports.scenario(name, this));
+        return scenario.map(fileScenario -> fileScenario.withName(name)).orElseGet(() -> Imports.scenario(name, this));
     }
 
     /** Returns the scenario's model, or the profile's defaults with cassandra.yaml and df applied. */
@@ -84,7 +77,7 @@ public record LoadedRing(
     }
 
     public List<String> taken() {
-        return ofCluster(real -> real.files().taken());
+        return ofCluster(importedCluster -> importedCluster.files().taken());
     }
 
     public List<String> warnings() {
@@ -101,15 +94,15 @@ public record LoadedRing(
     }
 
     List<Keyspace> systemKeyspaces() {
-        return ofCluster(real -> real.files().systemKeyspaces());
+        return ofCluster(importedCluster -> importedCluster.files().systemKeyspaces());
     }
 
     public SortedMap<NodeId, DiskSpace> disks() {
-        return cluster.map(real -> real.files().disks()).orElseGet(TreeMap::new);
+        return cluster.map(importedCluster -> importedCluster.files().disks()).orElseGet(TreeMap::new);
     }
 
     public Optional<NodeConfig> config() {
-        return cluster.flatMap(real -> real.files().config());
+        return cluster.flatMap(importedCluster -> importedCluster.files().config());
     }
 
     public boolean hasRealTokens() {
@@ -122,7 +115,8 @@ public record LoadedRing(
     }
 
     public boolean knowsOwnership(Keyspace keyspace) {
-        return cluster.map(real -> real.knowsOwnership(keyspace)).orElse(true);
+        return cluster.map(importedCluster -> importedCluster.knowsOwnership(keyspace))
+                .orElse(true);
     }
 
     private <T> List<T> ofCluster(Function<ImportedCluster, List<T>> part) {
@@ -139,15 +133,11 @@ public record LoadedRing(
     }
 
     public boolean isDown(NodeId node) {
-        return reported(node)
-                .map(reported -> reported.liveness() == UpOrDown.DOWN)
-                .orElse(false);
+        return reported(node).map(ImportedNode::liveness).equals(Optional.of(UpOrDown.DOWN));
     }
 
     public boolean isUp(NodeId node) {
-        return reported(node)
-                .map(reported -> reported.liveness() == UpOrDown.UP)
-                .orElse(false);
+        return reported(node).map(ImportedNode::liveness).equals(Optional.of(UpOrDown.UP));
     }
 
     /** Returns the reported load of each member, in bytes. */

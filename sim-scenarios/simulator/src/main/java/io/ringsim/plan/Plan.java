@@ -17,6 +17,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.scenario.OperatorAction;
+import io.ringsim.scenario.Step;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -92,21 +93,24 @@ public record Plan(
 
     /** Returns the node's tokens after the operation, or the tokens that it gives up if it leaves. */
     public List<Token> tokens() {
-        // A request that never reached its node is only in the step.
-        var request = operation()
-                .request(Request.class)
-                .or(() ->
-                        facts.step().flatMap(step -> ((OperatorAction) step.action()).request(Collections.emptyMap())))
-                .orElse(null);
+        Request request = findRequest().orElse(null);
         if (request instanceof Move move) {
             return List.of(move.token());
         }
         if (after().ring().isMember(node())) {
             return after().ring().tokensOf(node());
         }
-        return request instanceof Bootstrap joining
-                ? joining.tokens()
+        return request instanceof Bootstrap bootstrap
+                ? bootstrap.tokens()
                 : before().ring().tokensOf(node());
+    }
+
+    /** Returns the operation's request. A request that never reached its node is only in the step. */
+    private Optional<Request> findRequest() {
+        var stepAction = facts.step().map(Step::action);
+        return operation()
+                .request(Request.class)
+                .or(() -> stepAction.flatMap(action -> ((OperatorAction) action).request(Collections.emptyMap())));
     }
 
     /** Returns a text such as {@code decommission n4}. */
@@ -164,9 +168,12 @@ public record Plan(
 
     /** Describes the space that the step can lack with other SSTable sizes. */
     Optional<String> shortage() {
+        if (!verdict().works()) {
+            return Optional.empty();
+        }
+        // A cleanup writes only to the disk of its own node.
         return facts.fullestDisk()
-                .filter(disk -> verdict().works()
-                        && (!operation().is(Cleanup.class) || disk.node().equals(node())))
+                .filter(disk -> !operation().is(Cleanup.class) || disk.node().equals(node()))
                 .flatMap(OperationFacts.Disk::shortage);
     }
 }

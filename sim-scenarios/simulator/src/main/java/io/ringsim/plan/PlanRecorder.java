@@ -44,13 +44,22 @@ final class PlanRecorder implements RunListener, NetworkObserver {
     /** The sum of one operation's sessions from one node to another. */
     private static final class Totals {
         private final List<Transfer> transfers = new ArrayList<>();
-        private final List<StreamMessage.File> announced = new ArrayList<>();
+        private final List<StreamMessage.File> announcedFiles = new ArrayList<>();
         private long bytes;
         private int files;
+
+        Plan.PeerPlan toPeerPlan(Pair pair) {
+            long entireBytes = announcedFiles.stream()
+                    .filter(file -> file.header().isEntire())
+                    .mapToLong(file -> file.header().bytes())
+                    .sum();
+            return new Plan.PeerPlan(
+                    pair.from(), pair.to(), transfers.size(), bytes, files, Math.min(entireBytes, bytes));
+        }
     }
 
-    private final List<OperationFacts> ended = new ArrayList<>();
-    private final Map<Flow, List<StreamMessage.File>> files = new HashMap<>();
+    private final List<OperationFacts> endedOperations = new ArrayList<>();
+    private final Map<Flow, List<StreamMessage.File>> filesByFlow = new HashMap<>();
     private Change change;
     private Optional<RingInspector> ring = Optional.empty();
     private final boolean cleansUp;
@@ -73,14 +82,15 @@ final class PlanRecorder implements RunListener, NetworkObserver {
     @Override
     public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
         if (message instanceof StreamMessage.File file && file.offset() == 0) {
-            files.computeIfAbsent(new Flow(file.session().plan(), new Pair(from, to)), any -> new ArrayList<>())
+            filesByFlow
+                    .computeIfAbsent(new Flow(file.session().plan(), new Pair(from, to)), any -> new ArrayList<>())
                     .add(file);
         }
     }
 
     @Override
     public void onOperation(OperationFacts facts) {
-        ended.add(withForecast(facts));
+        endedOperations.add(withForecast(facts));
         mayNeedCleanup = cleansUp;
         if (facts.step().isPresent()) {
             isOver |= change.endsWith(facts.step().get(), PlanVerdict.of(facts).works());
@@ -92,15 +102,14 @@ final class PlanRecorder implements RunListener, NetworkObserver {
         var inspector = ring.orElseThrow();
         long now = inspector.clock().nanos();
         long start = now - inspector.now().minus(facts.operation().started()).toNanos();
-        var interval =
-                new DiskForecast.Interval(start, facts.operation().progress().total() > 0 ? Long.MAX_VALUE : now);
-        var judged = inspector
+        long end = facts.operation().progress().total() > 0 ? Long.MAX_VALUE : now;
+
+        var disks = new ArrayList<>(facts.fullestDisk().stream().toList());
+        inspector
                 .disks()
                 .forecast()
-                .range(List.of(interval), DiskForecast.Measure.SHARE)
-                .map(range -> OperationFacts.Disk.of(range.judged()));
-        var disks = new ArrayList<>(facts.fullestDisk().stream().toList());
-        judged.ifPresent(disks::add);
+                .range(List.of(new DiskForecast.Interval(start, end)), DiskForecast.Measure.SHARE)
+                .ifPresent(range -> disks.add(OperationFacts.Disk.of(range.judged())));
         return facts.withFullestDisk(disks.stream().max(OperationFacts.Disk.BY_FULLNESS));
     }
 
@@ -113,13 +122,14 @@ final class PlanRecorder implements RunListener, NetworkObserver {
             change = change.without(timeline.pending());
             return Optional.of(change.scenario());
         }
-        if (!mayNeedCleanup || timeline.hasOperationsLeft()) {
-            return Optional.empty();
-        }
+        return mayNeedCleanup && !timeline.hasOperationsLeft() ? appendCleanups() : Optional.empty();
+    }
+
+    private Optional<Scenario> appendCleanups() {
         mayNeedCleanup = false;
-        var last = ended.get(ended.size() - 1);
-        var nodes = needCleanup(last.after());
-        if (nodes.isEmpty() || !mayCleanUp(last.after())) {
+        var last = endedOperations.get(endedOperations.size() - 1);
+        var nodes = nodesNeedingCleanup(last.after());
+        if (nodes.isEmpty() || !isCleanupSafe(last.after())) {
             return Optional.empty();
         }
         change = change.withCleanup(nodes, last, ring.orElseThrow().now());
@@ -127,9 +137,9 @@ final class PlanRecorder implements RunListener, NetworkObserver {
     }
 
     /** Returns the live members that have lost ranges since their last cleanup, or none if the change has failed. */
-    private List<NodeId> needCleanup(Topology end) {
+    private List<NodeId> nodesNeedingCleanup(Topology end) {
         var nodes = new TreeSet<NodeId>();
-        for (var attempts : OperationFacts.byOperation(ended)) {
+        for (var attempts : OperationFacts.byOperation(endedOperations)) {
             var facts = lastOf(attempts);
             if (change.kind() == Change.Kind.OPERATION
                     && facts.step().filter(change::isSubject).isEmpty()) {
@@ -149,8 +159,8 @@ final class PlanRecorder implements RunListener, NetworkObserver {
     }
 
     /** A cleanup would delete the old copies of the data that a new replica lacks. */
-    private boolean mayCleanUp(Topology end) {
-        var emptyReplicas = EmptyReplicas.addTo(CheckResult.of(0, List.of()), ended);
+    private boolean isCleanupSafe(Topology end) {
+        var emptyReplicas = EmptyReplicas.addTo(CheckResult.of(0, List.of()), endedOperations);
         return RingInvariants.holds(emptyReplicas)
                 && ErrorChecks.filledDisk(ring.orElseThrow()).isEmpty()
                 && !RingInvariants.lacksData(ring.orElseThrow(), end);
@@ -170,7 +180,7 @@ final class PlanRecorder implements RunListener, NetworkObserver {
     /** Returns the operations in the order of their start. */
     List<Plan> plans(RunResult result) {
         var plans = new ArrayList<Plan>();
-        for (var attempts : OperationFacts.byOperation(ended)) {
+        for (var attempts : OperationFacts.byOperation(endedOperations)) {
             var sessions = new ArrayList<RunResult.SessionRun>();
             attempts.forEach(attempt ->
                     sessions.addAll(result.operations().get(attempt.index()).sessions()));
@@ -184,39 +194,19 @@ final class PlanRecorder implements RunListener, NetworkObserver {
     }
 
     private Plan plan(OperationFacts facts, RunResult.OperationRun run, int attempts) {
-        var pairs = new TreeMap<Pair, Totals>(Pair.ORDER);
-        for (var transfer : facts.operation().progress().transfers()) {
-            pairs.computeIfAbsent(new Pair(transfer.from(), transfer.to()), any -> new Totals())
-                    .transfers
-                    .add(transfer);
-        }
-        for (var session : run.sessions()) {
-            var sent = new Flow(session.plan(), new Pair(session.node(), session.peer()));
-            var received = new Flow(session.plan(), new Pair(session.peer(), session.node()));
-            add(pairs, sent, session.bytesSent(), session.filesSent());
-            add(pairs, received, session.bytesReceived(), session.filesReceived());
-        }
         var ranges = new ArrayList<Plan.RangePlan>();
         var peers = new ArrayList<Plan.PeerPlan>();
         var flows = new ArrayList<RewriteCost.Flow>();
-        pairs.forEach((pair, totals) -> {
-            flows.add(new RewriteCost.Flow(pair.from(), pair.to(), totals.announced));
-            long entire = totals.announced.stream()
-                    .filter(file -> file.header().isEntire())
-                    .mapToLong(file -> file.header().bytes())
-                    .sum();
-            peers.add(new Plan.PeerPlan(
-                    pair.from(),
-                    pair.to(),
-                    totals.transfers.size(),
-                    totals.bytes,
-                    totals.files,
-                    Math.min(entire, totals.bytes)));
-            ranges.addAll(byRange(totals));
+        takeTotals(facts, run).forEach((pair, totals) -> {
+            flows.add(new RewriteCost.Flow(pair.from(), pair.to(), totals.announcedFiles));
+            peers.add(totals.toPeerPlan(pair));
+            ranges.addAll(divideByRange(totals));
         });
         ranges.sort(Comparator.comparing(Plan.RangePlan::range)
                 .thenComparing(Plan.RangePlan::to)
                 .thenComparing(Plan.RangePlan::from));
+
+        // The delays are derived from the rest of the plan.
         var plan = new Plan(facts, run, ranges, peers, attempts, Duration.ZERO, Duration.ZERO);
         return new Plan(
                 facts,
@@ -228,44 +218,65 @@ final class PlanRecorder implements RunListener, NetworkObserver {
                 RewriteCost.HIGH.delayOf(plan, flows, ring.orElseThrow()));
     }
 
-    private void add(Map<Pair, Totals> pairs, Flow flow, long bytes, int count) {
+    /** Sums an operation's sessions by sender and receiver, and moves their files from {@link #filesByFlow} to the sums. */
+    private Map<Pair, Totals> takeTotals(OperationFacts facts, RunResult.OperationRun run) {
+        var pairs = new TreeMap<Pair, Totals>(Pair.ORDER);
+        for (var transfer : facts.operation().progress().transfers()) {
+            var totals = pairs.computeIfAbsent(new Pair(transfer.from(), transfer.to()), any -> new Totals());
+            totals.transfers.add(transfer);
+        }
+        for (var session : run.sessions()) {
+            var outbound = new Flow(session.plan(), new Pair(session.node(), session.peer()));
+            var inbound = new Flow(session.plan(), new Pair(session.peer(), session.node()));
+            addFlow(pairs, outbound, session.bytesSent(), session.filesSent());
+            addFlow(pairs, inbound, session.bytesReceived(), session.filesReceived());
+        }
+        return pairs;
+    }
+
+    private void addFlow(Map<Pair, Totals> pairs, Flow flow, long bytes, int fileCount) {
         if (bytes > 0) {
             var totals = pairs.computeIfAbsent(flow.pair(), any -> new Totals());
             totals.bytes += bytes;
-            totals.files += count;
-            totals.announced.addAll(files.getOrDefault(flow, List.of()));
-            files.remove(flow); // a plan can have several sessions between two nodes
+            totals.files += fileCount;
+            totals.announcedFiles.addAll(filesByFlow.getOrDefault(flow, List.of()));
+            filesByFlow.remove(flow); // a plan can have several sessions between two nodes
         }
     }
 
     /** Divides the bytes among the keyspaces as the files do, and among the ranges of each by their widths. */
-    private static List<Plan.RangePlan> byRange(Totals totals) {
-        var sizes = new HashMap<String, Double>();
-        totals.announced.forEach(file ->
-                sizes.merge(file.table().keyspace(), (double) file.header().bytes(), Double::sum));
-        var widths = new HashMap<String, Double>();
-        totals.transfers.forEach(transfer -> widths.merge(transfer.keyspace(), width(transfer), Double::sum));
-        // Data channels announce no files, so their ranges are weighted by their widths alone.
-        double[] weights = totals.transfers.stream()
-                .mapToDouble(transfer -> sizes.isEmpty()
-                        ? width(transfer)
-                        : width(transfer)
-                                * sizes.getOrDefault(transfer.keyspace(), 0.0)
-                                / widths.getOrDefault(transfer.keyspace(), 1.0))
-                .toArray();
+    private static List<Plan.RangePlan> divideByRange(Totals totals) {
+        double[] weights = transferWeights(totals);
         double totalWeight = Arrays.stream(weights).sum();
         var ranges = new ArrayList<Plan.RangePlan>();
-        double weight = 0;
-        long assigned = 0;
+        double cumulativeWeight = 0;
+        long assignedBytes = 0;
         for (int i = 0; i < weights.length; i++) {
             var transfer = totals.transfers.get(i);
-            weight += weights[i];
-            long bytes = Math.round(totals.bytes * (weight / totalWeight)) - assigned;
-            assigned += bytes;
+            cumulativeWeight += weights[i];
+            long bytes = Math.round(totals.bytes * (cumulativeWeight / totalWeight)) - assignedBytes;
+            assignedBytes += bytes;
             ranges.add(
                     new Plan.RangePlan(transfer.keyspace(), transfer.range(), transfer.from(), transfer.to(), bytes));
         }
         return ranges;
+    }
+
+    private static double[] transferWeights(Totals totals) {
+        if (totals.announcedFiles.isEmpty()) {
+            // Data channels announce no files, so their ranges are weighted by their widths alone.
+            return totals.transfers.stream().mapToDouble(PlanRecorder::width).toArray();
+        }
+        var sizes = new HashMap<String, Double>();
+        totals.announcedFiles.forEach(file ->
+                sizes.merge(file.table().keyspace(), (double) file.header().bytes(), Double::sum));
+        var widths = new HashMap<String, Double>();
+        totals.transfers.forEach(transfer -> widths.merge(transfer.keyspace(), width(transfer), Double::sum));
+        return totals.transfers.stream()
+                .mapToDouble(transfer -> width(transfer)
+                        * sizes.getOrDefault(transfer.keyspace(), 0.0)
+                        / widths.getOrDefault(transfer.keyspace(), 1.0))
+                .toArray();
     }
 
     private static double width(Transfer transfer) {

@@ -28,9 +28,8 @@ public enum PlanVerdict {
         }
         boolean lacksData = operation.outcome().orElse(null) instanceof Operation.Completed completed
                 && !completed.missing().isEmpty();
-        if (!operation.isCompleted()
-                || (lacksData && operation.progress().hasFailedSession())
-                || facts.leavesEmptyReplicas()) {
+        boolean hasLostStreams = lacksData && operation.progress().hasFailedSession();
+        if (!operation.isCompleted() || hasLostStreams || facts.leavesEmptyReplicas()) {
             return WILL_FAIL;
         }
         return working(facts.risks());

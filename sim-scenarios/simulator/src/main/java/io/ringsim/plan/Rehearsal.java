@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  */
 public record Rehearsal(Change change, RunResult result, List<Plan> steps, List<Plan> cleanup) {
     /** The failures of a run that a plan reports in its steps or as a risk. */
-    private static final List<ViolationKind> REPORTED =
+    private static final List<ViolationKind> REPORTED_ELSEWHERE =
             List.of(ViolationKind.OPERATION_OUTCOME, ViolationKind.RANGE_MISSING);
 
     private static final double FINAL_ERROR_RATE_MAX = 0.01;
@@ -85,11 +85,18 @@ public record Rehearsal(Change change, RunResult result, List<Plan> steps, List<
         if (result.endedBy(EarlyEnd.Kind.INTERRUPTED)) {
             throw new CancellationException("the plan was interrupted");
         }
-        var change = recorder.asRun();
+        return fromPlans(recorder.asRun(), result, recorder.plans(result));
+    }
+
+    private static Rehearsal fromPlans(Change change, RunResult result, List<Plan> plans) {
         var steps = new ArrayList<Plan>();
         var cleanup = new ArrayList<Plan>();
-        for (var plan : recorder.plans(result)) {
-            (plan.facts().step().filter(change::isCleanup).isPresent() ? cleanup : steps).add(plan);
+        for (var plan : plans) {
+            if (plan.facts().step().filter(change::isCleanup).isPresent()) {
+                cleanup.add(plan);
+            } else {
+                steps.add(plan);
+            }
         }
         if (steps.isEmpty()) {
             throw BadInputException.in(
@@ -104,51 +111,61 @@ public record Rehearsal(Change change, RunResult result, List<Plan> steps, List<
 
     /** Returns the steps that do not work, or else any other failure of the run, such as a disk that writes have filled. */
     List<Failure> failures() {
+        List<Failure> failures = stepFailures();
+        shortage()
+                .filter(space -> !space.fitsAfterCompaction())
+                .map(space -> new Failure(PlanVerdict.WILL_FAIL, "the repair afterwards", space.describe()))
+                .ifPresent(failures::add);
+        if (failures.isEmpty()) {
+            firstOtherViolation()
+                    .map(violation -> new Failure(PlanVerdict.WILL_FAIL, violation.headline(), violation.message()))
+                    .ifPresent(failures::add);
+        }
+        if (failures.isEmpty()) {
+            outage().ifPresent(reason -> failures.add(new Failure(PlanVerdict.WILL_FAIL, "client traffic", reason)));
+        }
+        return failures;
+    }
+
+    private List<Failure> stepFailures() {
         // The cleanups of a sequence are part of the change, and not only advice.
         var plans = new ArrayList<>(steps);
         if (change.kind() == Change.Kind.SEQUENCE) {
             plans.addAll(cleanup);
         }
         var failures = new ArrayList<Failure>();
-        var lacking = withoutData();
-        var withOldCopies = new TreeSet<NodeId>();
+        var nodesWithoutData = withoutData();
+        var nodesWithOldCopies = new TreeSet<NodeId>();
         for (var step : plans) {
-            boolean leavesGap = !lacking.isEmpty()
+            boolean leavesGap = !nodesWithoutData.isEmpty()
                     && step.operation().has(Effect.SKIPS_STREAMING)
-                    && !Collections.disjoint(lacking, step.after().losersIn(step.before()));
+                    && !Collections.disjoint(nodesWithoutData, step.after().losersIn(step.before()));
             if (leavesGap) {
-                withOldCopies.addAll(step.before().losersIn(step.after()));
+                nodesWithOldCopies.addAll(step.before().losersIn(step.after()));
             }
             if (!step.verdict().works()) {
                 failures.add(new Failure(step.verdict(), step.label(), step.reason()));
             } else if (step.shortage().isPresent()) {
                 failures.add(new Failure(
                         PlanVerdict.WILL_FAIL, step.label(), step.shortage().get()));
-            } else if (step.operation().is(Cleanup.class) && withOldCopies.contains(step.node())) {
-                var reason = "it deletes old copies, while " + Forecast.names(lacking)
+            } else if (step.operation().is(Cleanup.class) && nodesWithOldCopies.contains(step.node())) {
+                var reason = "it deletes old copies, while " + Forecast.names(nodesWithoutData)
                         + " never got the data; rebuild or repair first";
                 failures.add(new Failure(PlanVerdict.WILL_FAIL, step.label(), reason));
             }
         }
-        shortage()
-                .filter(space -> !space.fitsAfterCompaction())
-                .ifPresent(space ->
-                        failures.add(new Failure(PlanVerdict.WILL_FAIL, "the repair afterwards", space.describe())));
+        return failures;
+    }
+
+    /** Returns the first violation that the plan does not already report in a step or as a risk. */
+    private Optional<Violation> firstOtherViolation() {
         // The steps after the one operation do not matter, and never start if it hangs.
         boolean hasSubjectRun = last().facts().step().filter(change::isSubject).isPresent();
-        var other = Stream.concat(result.failure().stream(), findings().stream())
-                .filter(violation -> !REPORTED.contains(violation.kind()))
+        return Stream.concat(result.failure().stream(), findings().stream())
+                .filter(violation -> !REPORTED_ELSEWHERE.contains(violation.kind()))
                 .filter(violation -> violation.kind() != ViolationKind.DISK_MAY_FILL || cleanup.isEmpty())
                 .filter(violation -> violation.kind() != ViolationKind.STEP_NOT_TRIGGERED || !hasSubjectRun)
                 .findFirst();
-        if (failures.isEmpty() && other.isPresent()) {
-            failures.add(new Failure(
-                    PlanVerdict.WILL_FAIL, other.get().headline(), other.get().message()));
-        }
-        if (failures.isEmpty()) {
-            outage().ifPresent(reason -> failures.add(new Failure(PlanVerdict.WILL_FAIL, "client traffic", reason)));
-        }
-        return failures;
     }
 
     /** Describes the failed requests, if they are too many to be only a risk. */
@@ -206,10 +223,10 @@ public record Rehearsal(Change change, RunResult result, List<Plan> steps, List<
 
     /** Returns the largest lack of disk space for the repair that must follow the change. A failure precedes a risk. */
     Optional<RepairSpace> shortage() {
-        var lacking = withoutData();
+        var nodesWithoutData = withoutData();
         return steps.stream()
                 .flatMap(step -> step.facts().shortages().stream())
-                .filter(space -> lacking.contains(space.node()))
+                .filter(space -> nodesWithoutData.contains(space.node()))
                 .max(Comparator.comparing((RepairSpace space) -> !space.fitsAfterCompaction())
                         .thenComparingLong(RepairSpace::deficit));
     }

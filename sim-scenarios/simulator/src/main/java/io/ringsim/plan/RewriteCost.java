@@ -46,33 +46,44 @@ enum RewriteCost {
 
     /** Returns how much longer a step takes at this end: the change of the time that its busiest resource needs. */
     Duration delayOf(Plan step, List<Flow> flows, RingInspector ring) {
-        double simulated =
+        double simulatedNanos =
                 (double) Period.total(Period.union(step.dataPeriods())).toNanos();
-        double varied = busiestNanos(step, flows, ring, this::of);
-        double likely = busiestNanos(step, flows, ring, TableShape::rewriteCost);
+        double variedNanos = busiestNanos(step, flows, ring, this::of);
+        double likelyNanos = busiestNanos(step, flows, ring, TableShape::rewriteCost);
         // A cleanup may rewrite only some SSTables, and so take less than the estimate.
-        double scale = Math.min(1, simulated / Math.max(1, likely));
-        return Duration.ofNanos(
-                (long) (this == LOW ? scale * (varied - likely) : Math.max(0, scale * varied - simulated)));
+        double scale = Math.min(1, simulatedNanos / Math.max(1, likelyNanos));
+        return Duration.ofNanos((long)
+                (this == LOW
+                        ? scale * (variedNanos - likelyNanos)
+                        : Math.max(0, scale * variedNanos - simulatedNanos)));
     }
 
     private static double busiestNanos(
             Plan step, List<Flow> flows, RingInspector ring, ToDoubleFunction<TableShape> cost) {
-        if (step.operation().is(Cleanup.class)) {
-            var node = ring.node(step.node());
-            long throttle =
-                    node.tuningAt(step.run().started()).engine().compaction().throughput();
-            return (double) Math.max(
-                    LimitLog.cleanupCpuNanos(ring, node, cost),
-                    DiskQueue.nanosFor(node.sizedDisk().store().bytes(), throttle));
-        }
-        var cores = new TreeMap<NodeId, Double>();
-        var throttles = new TreeMap<NodeId, Double>();
-        var disks = new TreeMap<NodeId, Double>();
+        return step.operation().is(Cleanup.class)
+                ? cleanupNanos(step, ring, cost)
+                : streamingNanos(step, flows, ring, cost);
+    }
+
+    private static double cleanupNanos(Plan step, RingInspector ring, ToDoubleFunction<TableShape> cost) {
+        var node = ring.node(step.node());
+        long throttle =
+                node.tuningAt(step.run().started()).engine().compaction().throughput();
+        return (double) Math.max(
+                LimitLog.cleanupCpuNanos(ring, node, cost),
+                DiskQueue.nanosFor(node.sizedDisk().store().bytes(), throttle));
+    }
+
+    /** Returns the longest time that a receiving thread, or the CPU, throttle or disk of any node, needs for the flows. */
+    private static double streamingNanos(
+            Plan step, List<Flow> flows, RingInspector ring, ToDoubleFunction<TableShape> cost) {
+        var cpuNanos = new TreeMap<NodeId, Double>();
+        var throttleNanos = new TreeMap<NodeId, Double>();
+        var diskNanos = new TreeMap<NodeId, Double>();
         var times = new ArrayList<>(List.of(0.0));
         for (var flow : flows) {
             var receiver = ring.node(flow.to).settings();
-            var threads = new DoubleSummaryStatistics();
+            var receiveNanos = new DoubleSummaryStatistics();
             for (var file : flow.files) {
                 var header = file.header();
                 double rewriteCost = cost.applyAsDouble(ring.disks().shapeOf(file.table()));
@@ -81,24 +92,27 @@ enum RewriteCost {
                         .streaming()
                         .throughput();
                 long throttle = (header.isEntire() ? limits.entire().orElse(limits) : limits).outbound();
-                threads.accept((double) receiver.costs().receiveNanos(header.bytes(), header.isEntire(), rewriteCost));
-                throttles.merge(flow.from, (double) DiskQueue.nanosFor(header.bytes(), throttle), Double::sum);
-                disks.merge(
+                receiveNanos.accept(
+                        (double) receiver.costs().receiveNanos(header.bytes(), header.isEntire(), rewriteCost));
+                throttleNanos.merge(flow.from, (double) DiskQueue.nanosFor(header.bytes(), throttle), Double::sum);
+                diskNanos.merge(
                         flow.to,
                         (double) DiskQueue.nanosFor(
                                 header.bytes(), receiver.storage().writeBytesPerSecond()),
                         Double::sum);
             }
+
             boolean hasThreadPerFile = receiver.streaming().protocol() == StreamProtocol.V4_1;
-            times.add(hasThreadPerFile ? threads.getMax() : threads.getSum());
+            times.add(hasThreadPerFile ? receiveNanos.getMax() : receiveNanos.getSum());
             for (var node : hasThreadPerFile ? List.of(flow.from, flow.to) : List.of(flow.to)) {
-                cores.merge(
+                cpuNanos.merge(
                         node,
-                        threads.getSum() / ring.node(node).settings().costs().cores(),
+                        receiveNanos.getSum()
+                                / ring.node(node).settings().costs().cores(),
                         Double::sum);
             }
         }
-        List.of(cores, throttles, disks).forEach(byNode -> times.addAll(byNode.values()));
+        List.of(cpuNanos, throttleNanos, diskNanos).forEach(byNode -> times.addAll(byNode.values()));
         return Collections.max(times);
     }
 }

@@ -44,10 +44,11 @@ import java.util.stream.Stream;
 
 /** The instructions that carry out a change on a Cassandra cluster of the profile's version. */
 public final class Runbook {
-    private static final String RETURNS = "the command returns";
+    private static final String UNTIL_COMMAND_RETURNS = "the command returns";
 
     private static final Optional<String> SYSTEM_AUTH = Optional.of("system_auth");
     private static final long MIB = 1 << 20;
+    private static final int BEFORE_FIRST_OPERATION = -1;
 
     /** The commands to run on some nodes, one node at a time, and the sign that they have finished. */
     public record Instruction(List<NodeId> nodes, List<String> commands, String waitFor) {
@@ -81,50 +82,45 @@ public final class Runbook {
     public static List<Instruction> of(Forecast forecast, LoadedRing ring) {
         return forecast.verdict().works()
                 ? new Runbook(forecast, ring).write()
-                : forecast.remedy().map(better -> of(better, ring)).orElse(List.of());
+                : forecast.remedy().map(remedy -> of(remedy, ring)).orElse(List.of());
     }
 
     private List<Instruction> write() {
-        prepare();
-        var steps = forecast.plans();
-        for (int i = 0; i < steps.size(); i++) {
-            Plan plan = steps.get(i);
-            // One statement sets the factors of all datacenters.
-            var alter = plan.operation().request(Alter.class);
-            boolean isMerged = alter.isPresent()
-                    && i + 1 < steps.size()
-                    && alters(steps.get(i + 1), alter.get().keyspace())
-                    && !alter.get()
-                            .datacenter()
-                            .equals(steps.get(i + 1)
-                                    .operation()
-                                    .request(Alter.class)
-                                    .flatMap(Alter::datacenter));
+        addPreparations();
+        addSteps();
+        addFollowUps();
+        return instructions;
+    }
+
+    private void addSteps() {
+        var plans = forecast.plans();
+        for (int i = 0; i < plans.size(); i++) {
+            Plan plan = plans.get(i);
+            boolean isMerged = i + 1 < plans.size() && sharesAlterStatement(plan, plans.get(i + 1));
             if (!isMerged) {
-                plan.facts().step().ifPresent(step -> step(plan, step.action()));
+                plan.facts().step().ifPresent(step -> addStep(plan, step.action()));
             }
         }
+    }
+
+    /** Returns whether two steps alter one keyspace in different datacenters. One statement sets all factors. */
+    private static boolean sharesAlterStatement(Plan plan, Plan next) {
+        var alter = plan.operation().request(Alter.class);
+        if (alter.isEmpty() || !alters(next, alter.get().keyspace())) {
+            return false;
+        }
+        var nextDatacenter = next.operation().request(Alter.class).flatMap(Alter::datacenter);
+        return !alter.get().datacenter().equals(nextDatacenter);
+    }
+
+    private void addFollowUps() {
         Topology after = forecast.after();
         for (String datacenter : after.ring().datacenters()) {
             if (forecast.before().nodesIn(datacenter).isEmpty()) {
-                add(
-                        after.nodesIn(datacenter).get(0),
-                        "the loads in " + datacenter + " fit their ownership; only then send clients there",
-                        List.of(
-                                "# add this node to the seeds of every node, and "
-                                        + (isV06 ? "enable AutoBootstrap" : "remove auto_bootstrap: false") + " in "
-                                        + quoted(datacenter),
-                                status));
+                activateDatacenter(datacenter);
             }
         }
-        if (!isV06
-                && forecast.before().down().stream()
-                        .anyMatch(node -> forecast.before().ring().isMember(node)
-                                && after.nodesIn(forecast.before()
-                                                .ring()
-                                                .location(node)
-                                                .datacenter())
-                                        .isEmpty())) {
+        if (!isV06 && removesDatacenterWithDeadNodes()) {
             add(
                     liveNode(after),
                     "every role can log in",
@@ -137,13 +133,33 @@ public final class Runbook {
                     List.of(
                             "# these replicas lack data; in a new datacenter, a rebuild from the old one is faster",
                             fullRepair()),
-                    RETURNS));
+                    UNTIL_COMMAND_RETURNS));
         }
         if (!forecast.cleanup().isEmpty()) {
             instructions.add(new Instruction(
-                    forecast.cleanup().stream().map(Plan::node).toList(), cleanup(nodetool + "cleanup"), RETURNS));
+                    forecast.cleanup().stream().map(Plan::node).toList(),
+                    cleanup(nodetool + "cleanup"),
+                    UNTIL_COMMAND_RETURNS));
         }
-        return instructions;
+    }
+
+    private void activateDatacenter(String datacenter) {
+        String enableBootstrap = isV06 ? "enable AutoBootstrap" : "remove auto_bootstrap: false";
+        add(
+                forecast.after().nodesIn(datacenter).get(0),
+                "the loads in " + datacenter + " fit their ownership; only then send clients there",
+                List.of(
+                        "# add this node to the seeds of every node, and " + enableBootstrap + " in "
+                                + quoted(datacenter),
+                        status));
+    }
+
+    private boolean removesDatacenterWithDeadNodes() {
+        Topology before = forecast.before();
+        return before.down().stream()
+                .filter(before.ring()::isMember)
+                .map(node -> before.ring().location(node).datacenter())
+                .anyMatch(datacenter -> forecast.after().nodesIn(datacenter).isEmpty());
     }
 
     private static boolean alters(Plan plan, Optional<String> keyspace) {
@@ -153,46 +169,44 @@ public final class Runbook {
                 .isPresent();
     }
 
-    private void prepare() {
+    private void addPreparations() {
         Topology before = forecast.before();
         var remaining = forecast.after().ring().datacenters();
         var checks = new ArrayList<>(List.of(isV06 ? status : "nodetool status; nodetool describecluster"));
         if (!before.ring().datacenters().equals(remaining)) {
             checks.add("# clients must use LOCAL_* levels, and a local datacenter that is neither added nor removed");
         }
-        add(
-                liveNode(before),
-                (before.down().isEmpty()
-                                ? "every node is up"
-                                : "every node except " + Forecast.names(List.copyOf(before.down())) + " is up")
-                        + ", and all have one schema version",
-                checks);
+        String liveness = before.down().isEmpty()
+                ? "every node is up"
+                : "every node except " + Forecast.names(List.copyOf(before.down())) + " is up";
+        add(liveNode(before), liveness + ", and all have one schema version", checks);
+
         for (String datacenter : before.ring().datacenters()) {
-            var live = before.nodesIn(datacenter).stream()
-                    .filter(node -> before.isUp(node) && !isRepairedAfter(-1, node))
-                    .toList();
-            if (!remaining.contains(datacenter) && !live.isEmpty()) {
-                instructions.add(new Instruction(
-                        live,
-                        List.of(
-                                "# saves the writes that reached only " + quoted(datacenter)
-                                        + "; needs all replicas up",
-                                fullRepair()),
-                        RETURNS));
-            }
-            if (!remaining.contains(datacenter)
-                    && !isV06
-                    && forecast.plans().stream().noneMatch(plan -> alters(plan, SYSTEM_AUTH))) {
-                add(
-                        liveNode(forecast.after()),
-                        "no system keyspace names " + datacenter + "; otherwise plan again with --with schema.cql",
-                        List.of(
-                                "cqlsh -e \"DESCRIBE FULL SCHEMA\" > schema.cql; grep 'CREATE KEYSPACE system_' schema.cql"));
+            if (!remaining.contains(datacenter)) {
+                prepareRemoval(datacenter);
             }
         }
     }
 
-    private void step(Plan plan, Step.Action action) {
+    private void prepareRemoval(String datacenter) {
+        Topology before = forecast.before();
+        var nodesToRepair = before.nodesIn(datacenter).stream()
+                .filter(node -> before.isUp(node) && !isRepairedAfter(BEFORE_FIRST_OPERATION, node))
+                .toList();
+        if (!nodesToRepair.isEmpty()) {
+            String comment = "# saves the writes that reached only " + quoted(datacenter) + "; needs all replicas up";
+            instructions.add(new Instruction(nodesToRepair, List.of(comment, fullRepair()), UNTIL_COMMAND_RETURNS));
+        }
+        if (!isV06 && forecast.plans().stream().noneMatch(plan -> alters(plan, SYSTEM_AUTH))) {
+            add(
+                    liveNode(forecast.after()),
+                    "no system keyspace names " + datacenter + "; otherwise plan again with --with schema.cql",
+                    List.of(
+                            "cqlsh -e \"DESCRIBE FULL SCHEMA\" > schema.cql; grep 'CREATE KEYSPACE system_' schema.cql"));
+        }
+    }
+
+    private void addStep(Plan plan, Step.Action action) {
         if (action instanceof OperatorAction.DrainAndRestart) {
             restart(plan.node());
             return;
@@ -200,7 +214,7 @@ public final class Runbook {
         Request request = plan.operation().request(Request.class).orElseThrow();
         switch (request.kind()) {
             case BOOTSTRAP -> bootstrap(plan, request);
-            case JOIN -> add(plan.node(), untilNormal(plan), start(plan, request));
+            case JOIN -> add(plan.node(), untilNormal(plan), startCommands(plan, request));
             case REPLACE -> replace(plan, (Replace) request);
             case DECOMMISSION -> decommission(plan, (Decommission) request);
             case REMOVE, ASSASSINATE -> remove(plan, action instanceof OperatorAction.ForceRemoval);
@@ -208,7 +222,9 @@ public final class Runbook {
             default ->
                 add(
                         plan.node(),
-                        plan.duration().toSeconds() == 0 ? RETURNS : RETURNS + time(plan),
+                        plan.duration().toSeconds() == 0
+                                ? UNTIL_COMMAND_RETURNS
+                                : UNTIL_COMMAND_RETURNS + durationNote(plan),
                         request instanceof Cleanup
                                 ? cleanup(command(request, action))
                                 : List.of(command(request, action)));
@@ -228,8 +244,11 @@ public final class Runbook {
     /** A start also repeats a failed join on every version; 5.0 disables nodetool bootstrap resume (CASSANDRA-17679). */
     private void bootstrap(Plan plan, Request request) {
         boolean isRunning = ring.view().joining().containsKey(plan.node()) && !ring.isDown(plan.node());
-        add(plan.node(), untilNormal(plan) + time(plan), isRunning ? watch(request) : start(plan, request));
-        if (!isStrict()) {
+        add(
+                plan.node(),
+                untilNormal(plan) + durationNote(plan),
+                isRunning ? watchCommands(request) : startCommands(plan, request));
+        if (!hasConsistentRangeMovement()) {
             repairAfter(plan, List.of(plan.node()));
         }
     }
@@ -238,17 +257,18 @@ public final class Runbook {
         NodeId dead = request.replaced();
         if (isV06) {
             // Cassandra 0.6 has no replacement, and does not bootstrap to a token that is taken.
-            add(liveNode(plan.before()), status + " no longer lists " + dead, List.of(removal(plan)));
+            add(liveNode(plan.before()), status + " no longer lists " + dead, List.of(removalCommand(plan)));
         }
-        add(plan.node(), untilNormal(plan) + time(plan) + unseed(dead), start(plan, request));
+        add(plan.node(), untilNormal(plan) + durationNote(plan) + seedListNote(dead), startCommands(plan, request));
         Location location = plan.after().ring().location(plan.node());
         boolean hasMoved = !location.equals(plan.before().ring().location(dead));
-        repairAfter(plan, hasMoved ? live(plan, plan.after().nodesIn(location.datacenter())) : receivers(plan));
+        repairAfter(
+                plan, hasMoved ? liveNodesAfter(plan, plan.after().nodesIn(location.datacenter())) : receivers(plan));
     }
 
     private void decommission(Plan plan, Decommission request) {
         if (ring.view().leaving().contains(plan.node())) {
-            add(plan.node(), untilGone(plan), watch(request));
+            add(plan.node(), untilGone(plan), watchCommands(request));
             return;
         }
         var command =
@@ -260,19 +280,19 @@ public final class Runbook {
     }
 
     private void remove(Plan plan, boolean isForced) {
-        var commands = new ArrayList<>(List.of(removal(plan)));
+        var commands = new ArrayList<>(List.of(removalCommand(plan)));
         if (isForced && !isV06) {
             commands.add("nodetool removenode force    # in a second shell, once the removal has stalled");
         }
-        add(liveNode(plan.after()), untilGone(plan) + unseed(plan.node()), commands);
+        add(liveNode(plan.after()), untilGone(plan) + seedListNote(plan.node()), commands);
         repairAfter(
                 plan,
                 plan.operation().has(Effect.SKIPS_STREAMING)
-                        ? live(plan, plan.after().ring().nodes())
+                        ? liveNodesAfter(plan, plan.after().ring().nodes())
                         : receivers(plan));
     }
 
-    private List<String> watch(Request running) {
+    private List<String> watchCommands(Request running) {
         return List.of("# the " + running.name() + " is already running", nodetool + (isV06 ? "streams" : "netstats"));
     }
 
@@ -281,18 +301,18 @@ public final class Runbook {
     }
 
     private String untilGone(Plan plan) {
-        return status + " no longer lists " + plan.node() + time(plan);
+        return status + " no longer lists " + plan.node() + durationNote(plan);
     }
 
-    private static String time(Plan plan) {
+    private static String durationNote(Plan plan) {
         return " (about " + Amounts.estimate(plan.duration()) + ")";
     }
 
-    private static String unseed(NodeId dead) {
+    private static String seedListNote(NodeId dead) {
         return "; then take " + dead + " out of all seed lists";
     }
 
-    private static List<NodeId> live(Plan plan, List<NodeId> nodes) {
+    private static List<NodeId> liveNodesAfter(Plan plan, List<NodeId> nodes) {
         return nodes.stream().filter(plan.after()::isUp).toList();
     }
 
@@ -302,11 +322,11 @@ public final class Runbook {
 
     /** Adds a repair of the nodes that neither a later step nor the end of the runbook repairs. */
     private void repairAfter(Plan plan, List<NodeId> nodes) {
-        var open = new ArrayList<>(nodes);
-        open.removeAll(forecast.likely().withoutData());
-        open.removeIf(node -> isRepairedAfter(plan.facts().index(), node));
-        if (!open.isEmpty()) {
-            instructions.add(new Instruction(open, List.of(fullRepair()), RETURNS));
+        var unrepairedNodes = new ArrayList<>(nodes);
+        unrepairedNodes.removeAll(forecast.likely().withoutData());
+        unrepairedNodes.removeIf(node -> isRepairedAfter(plan.facts().index(), node));
+        if (!unrepairedNodes.isEmpty()) {
+            instructions.add(new Instruction(unrepairedNodes, List.of(fullRepair()), UNTIL_COMMAND_RETURNS));
         }
     }
 
@@ -317,43 +337,44 @@ public final class Runbook {
                         && later.operation().hasRepaired());
     }
 
-    private boolean isStrict() {
+    private boolean hasConsistentRangeMovement() {
         return forecast.change().scenario().model().tuning().operations().consistentRangeMovement();
     }
 
-    private List<String> start(Plan plan, Request request) {
-        Location location = plan.after().ring().location(request.node());
-        boolean streams = request.kind().has(Effect.STREAMS_GAINED_RANGES);
-        var lines = new ArrayList<String>();
+    private List<String> startCommands(Plan plan, Request request) {
+
+        boolean isStreaming = request.kind().has(Effect.STREAMS_GAINED_RANGES);
         if (isV06) {
             return List.of(
                     "# storage-conf.xml: the node must not be one of its own seeds",
-                    "<AutoBootstrap>" + streams + "</AutoBootstrap>",
+                    "<AutoBootstrap>" + isStreaming + "</AutoBootstrap>",
                     initialTokenXml(plan.tokens().get(0)),
                     "# with an empty data directory",
                     "bin/cassandra");
         }
-        lines.addAll(List.of(
+
+        Location location = plan.after().ring().location(request.node());
+        var lines = new ArrayList<>(List.of(
                 "# cassandra-rackdc.properties",
                 "dc=" + propertyValue(location.datacenter()),
                 "rack=" + propertyValue(location.rack()),
                 "# cassandra.yaml: cluster_name, snitch and seeds as on the other nodes; this node is not a seed",
                 "num_tokens: " + plan.tokens().size()));
-        if (streams
-                && ring.config()
-                        .filter(yaml -> yaml.topology().keys().contains("auto_bootstrap"))
-                        .isPresent()) {
+        boolean hasAutoBootstrapKey = ring.config()
+                .filter(yaml -> yaml.topology().keys().contains("auto_bootstrap"))
+                .isPresent();
+        if (isStreaming && hasAutoBootstrapKey) {
             lines.add("auto_bootstrap: true");
         }
         if (request instanceof Replace replace) {
             lines.addAll(List.of(
                     "# cassandra-env.sh", jvmOption("-Dcassandra.replace_address_first_boot=" + replace.replaced())));
         } else {
-            lines.add(tokens(plan));
+            lines.add(tokenSetting(plan));
         }
-        if (!streams) {
+        if (!isStreaming) {
             lines.add("auto_bootstrap: false");
-        } else if (!isStrict()) {
+        } else if (!hasConsistentRangeMovement()) {
             lines.addAll(List.of("# cassandra-env.sh", jvmOption("-Dcassandra.consistent.rangemovement=false")));
         }
         lines.add("sudo systemctl start cassandra    # with an empty data directory");
@@ -394,12 +415,13 @@ public final class Runbook {
     }
 
     /** Tokens that were derived from nodetool status have the real ring's shape, but not its positions. */
-    private String tokens(Plan plan) {
+    private String tokenSetting(Plan plan) {
         Scenario scenario = forecast.change().scenario();
         boolean isGiven = scenario.bootstraps().stream()
                 .anyMatch(joining -> joining.node().equals(plan.operation().node())
                         && !joining.tokens().isEmpty());
-        if (ring.hasRealTokens() || (isGiven && !ring.view().joining().containsKey(plan.node()))) {
+        boolean isChosenByUser = isGiven && !ring.view().joining().containsKey(plan.node());
+        if (ring.hasRealTokens() || isChosenByUser) {
             return "initial_token: "
                     + yamlValue(plan.tokens().stream().map(Token::toString).collect(Collectors.joining(",")));
         }
@@ -407,15 +429,16 @@ public final class Runbook {
         if (plugins.hasRandomTokens(profile) || !profile.isAtLeast(Profile.V3_11)) {
             return "# no initial_token or allocate_tokens_* key: the tokens are random";
         }
-        return plugins.allocateForKeyspace().isPresent() || !profile.isAtLeast(Profile.V4_0)
-                ? "allocate_tokens_for_keyspace: "
-                        + yamlValue(plugins.allocateForKeyspace()
-                                .orElse(ring.keyspaces().get(0).name()))
-                : "allocate_tokens_for_local_replication_factor: "
-                        + plugins.allocateForReplicas().orElse(CassandraTokenAllocator.DEFAULT_REPLICATION_FACTOR);
+        if (plugins.allocateForKeyspace().isPresent() || !profile.isAtLeast(Profile.V4_0)) {
+            String keyspace =
+                    plugins.allocateForKeyspace().orElse(ring.keyspaces().get(0).name());
+            return "allocate_tokens_for_keyspace: " + yamlValue(keyspace);
+        }
+        return "allocate_tokens_for_local_replication_factor: "
+                + plugins.allocateForReplicas().orElse(CassandraTokenAllocator.DEFAULT_REPLICATION_FACTOR);
     }
 
-    private String removal(Plan plan) {
+    private String removalCommand(Plan plan) {
         NodeId dead = plan.operation().node();
         if (isV06) {
             return nodetool + "removetoken "
@@ -445,27 +468,31 @@ public final class Runbook {
                     status + " shows the node as Up"));
             return;
         }
-        var statements = new ArrayList<String>();
-        for (var keyspace : plan.after().keyspaces()) {
-            if (alter.keyspace().orElse(keyspace.name()).equals(keyspace.name())) {
-                if (ring.imported().isPresent() && keyspace.name().equals(ImportedCluster.DEFAULT_KEYSPACE)) {
-                    statements.add("# for each of your keyspaces, in place of " + keyspace.name());
-                }
-                statements.add("cqlsh -e " + quoted(alterStatement(keyspace)));
-            }
-        }
-        add(alter.node(), "nodetool describecluster shows one schema version", statements);
+        add(alter.node(), "nodetool describecluster shows one schema version", alterCommands(plan, alter));
+
         boolean isRebuilt = alter.datacenter()
                 .filter(dc -> forecast.before().nodesIn(dc).isEmpty())
                 .isPresent();
-        if (alter.keyspace().equals(SYSTEM_AUTH) && alter.replicas() > 0 && !isRebuilt) {
+        boolean replicatesAuth = alter.keyspace().equals(SYSTEM_AUTH) && alter.replicas() > 0;
+        if (replicatesAuth && !isRebuilt) {
             instructions.add(new Instruction(
-                    plan.after().ring().nodes().stream()
-                            .filter(plan.after()::isUp)
-                            .toList(),
+                    liveNodesAfter(plan, plan.after().ring().nodes()),
                     List.of(fullRepair() + " system_auth    # at once: logins can fail until it has run"),
-                    RETURNS));
+                    UNTIL_COMMAND_RETURNS));
         }
+    }
+
+    private List<String> alterCommands(Plan plan, Alter alter) {
+        var commands = new ArrayList<String>();
+        for (var keyspace : plan.after().keyspaces()) {
+            if (alter.keyspace().orElse(keyspace.name()).equals(keyspace.name())) {
+                if (ring.imported().isPresent() && keyspace.name().equals(ImportedCluster.DEFAULT_KEYSPACE)) {
+                    commands.add("# for each of your keyspaces, in place of " + keyspace.name());
+                }
+                commands.add("cqlsh -e " + quoted(alterStatement(keyspace)));
+            }
+        }
+        return commands;
     }
 
     private static String alterStatement(Keyspace keyspace) {

@@ -30,6 +30,9 @@ public final class Sequences {
     /** The number of token positions that a shrink may evaluate, which bounds its search in a large ring. */
     private static final int SEARCH_LIMIT = 2_000_000;
 
+    /** Ownership is compared to six decimal places, so that of equally good nodes the one with the least data leaves. */
+    private static final double OWNERSHIP_SCALE = 1e6;
+
     private Sequences() {}
 
     /** Returns decommissions that keep the racks equal in size, and the largest ownership as small as possible. */
@@ -46,8 +49,8 @@ public final class Sequences {
             NodeId next = remaining.stream()
                     .filter(node -> !topology.isUp(node))
                     .findFirst()
-                    .orElseGet(() ->
-                            leaver(current, strategy, remaining, Math.max(1, SEARCH_LIMIT / current.size() / count)));
+                    .orElseGet(() -> chooseLeavingNode(
+                            current, strategy, remaining, Math.max(1, SEARCH_LIMIT / current.size() / count)));
             steps.add(leave(topology, next, force));
             remaining.remove(next);
             ring = ring.without(next);
@@ -55,29 +58,29 @@ public final class Sequences {
         return steps;
     }
 
-    private static NodeId leaver(TokenRing ring, ReplicationStrategy strategy, List<NodeId> nodes, int candidates) {
+    private static NodeId chooseLeavingNode(
+            TokenRing ring, ReplicationStrategy strategy, List<NodeId> nodes, int maxCandidates) {
         var racks = nodes.stream()
                 .collect(Collectors.groupingBy(ring::location, LinkedHashMap::new, Collectors.toList()))
                 .values();
-        int largest = racks.stream().mapToInt(List::size).max().orElseThrow();
+        int largestRackSize = racks.stream().mapToInt(List::size).max().orElseThrow();
         var shares = ring.ownership(strategy);
-        var costs = new LinkedHashMap<NodeId, Double>();
-        racks.stream()
-                .filter(rack -> rack.size() == largest)
+        var candidates = racks.stream()
+                .filter(rack -> rack.size() == largestRackSize)
                 .flatMap(List::stream)
                 .sorted(Comparator.comparingDouble(node -> shares.getOrDefault(node, 0.0)))
-                .limit(candidates)
-                .forEach(node -> {
-                    var after = ring.without(node).ownership(strategy);
-                    // Rounded, so that of equally good nodes the one with the least data leaves.
-                    costs.put(
-                            node,
-                            Math.rint(1e6
-                                    * nodes.stream()
-                                            .mapToDouble(other -> after.getOrDefault(other, 0.0))
-                                            .max()
-                                            .orElse(0)));
-                });
+                .limit(maxCandidates)
+                .toList();
+
+        var costs = new LinkedHashMap<NodeId, Double>();
+        for (NodeId candidate : candidates) {
+            var newShares = ring.without(candidate).ownership(strategy);
+            double largestShare = nodes.stream()
+                    .mapToDouble(node -> newShares.getOrDefault(node, 0.0))
+                    .max()
+                    .orElse(0);
+            costs.put(candidate, Math.rint(OWNERSHIP_SCALE * largestShare));
+        }
         return Collections.min(costs.entrySet(), Map.Entry.comparingByValue()).getKey();
     }
 
@@ -89,32 +92,38 @@ public final class Sequences {
             String source,
             Optional<Integer> factor) {
         String datacenter = joins.get(0).location().datacenter();
-        NodeId by = coordinator(topology, datacenter);
+        NodeId coordinator = coordinator(topology, datacenter);
         var steps = new ArrayList<OperatorAction>();
-        var system = profile.operations().rules().systemKeyspaces().stream()
+        var systemKeyspaces = profile.operations().rules().systemKeyspaces().stream()
                 .map(Keyspace::name)
                 .toList();
         // With SimpleStrategy, the new nodes would become replicas of system_auth without its data, and logins would
         // fail.
-        for (String keyspace : system) {
-            if (topology.keyspaces().stream()
-                    .noneMatch(existing ->
-                            existing.name().equals(keyspace) && Replications.isPerDatacenter(existing.replication()))) {
-                topology.ring()
-                        .datacenters()
-                        .forEach(old -> steps.add(alter(
-                                by,
-                                keyspace,
-                                old,
-                                Math.min(SYSTEM_REPLICAS, topology.nodesIn(old).size()))));
+        for (String keyspace : systemKeyspaces) {
+            if (isPerDatacenter(topology, keyspace)) {
+                continue;
+            }
+            for (String oldDatacenter : topology.ring().datacenters()) {
+                int replicas = Math.min(
+                        SYSTEM_REPLICAS, topology.nodesIn(oldDatacenter).size());
+                steps.add(alter(coordinator, keyspace, oldDatacenter, replicas));
             }
         }
+
         steps.addAll(joins);
-        system.forEach(keyspace -> steps.add(alter(by, keyspace, datacenter, Math.min(SYSTEM_REPLICAS, joins.size()))));
-        steps.addAll(replicate(topology, source, datacenter, usual -> factor.orElse(Math.min(usual, joins.size()))));
+        systemKeyspaces.forEach(keyspace ->
+                steps.add(alter(coordinator, keyspace, datacenter, Math.min(SYSTEM_REPLICAS, joins.size()))));
+        steps.addAll(replicate(
+                topology, source, datacenter, sourceFactor -> factor.orElse(Math.min(sourceFactor, joins.size()))));
         joins.forEach(join -> steps.add(
                 OperatorAction.Requested.of(new Rebuild(join.node(), Optional.of(source), Optional.empty()))));
         return steps;
+    }
+
+    private static boolean isPerDatacenter(Topology topology, String keyspaceName) {
+        return topology.keyspaces().stream()
+                .anyMatch(keyspace ->
+                        keyspace.name().equals(keyspaceName) && Replications.isPerDatacenter(keyspace.replication()));
     }
 
     /** Returns the steps that extend each keyspace of one datacenter to another. */
@@ -136,9 +145,9 @@ public final class Sequences {
      * decommissions are forced.
      */
     public static List<OperatorAction> removeDatacenter(Topology topology, String datacenter) {
-        NodeId by = coordinator(topology, datacenter);
+        NodeId coordinator = coordinator(topology, datacenter);
         var steps = new ArrayList<OperatorAction>();
-        var last = new ArrayList<OperatorAction>();
+        var finalSteps = new ArrayList<OperatorAction>();
         for (var keyspace : topology.keyspaces()) {
             int factor = keyspace.replication().replicationFactor(datacenter);
             if (!Replications.isPerDatacenter(keyspace.replication()) || factor == 0) {
@@ -150,18 +159,19 @@ public final class Sequences {
                         datacenter + " has the only replicas of " + keyspace.name() + ", so its data would be lost",
                         "replicate the keyspace to another datacenter and rebuild there, or drop it");
             }
-            (keyspace.name().equals("system_auth") ? last : steps).add(alter(by, keyspace.name(), datacenter, 0));
+            var stage = keyspace.name().equals("system_auth") ? finalSteps : steps;
+            stage.add(alter(coordinator, keyspace.name(), datacenter, 0));
         }
         topology.nodesIn(datacenter).stream()
                 .sorted(Comparator.comparing(topology::isUp))
-                .forEach(node -> steps.add(leave(topology, node, !last.isEmpty())));
-        steps.addAll(last);
+                .forEach(node -> steps.add(leave(topology, node, !finalSteps.isEmpty())));
+        steps.addAll(finalSteps);
         return steps;
     }
 
-    private static NodeId coordinator(Topology topology, String outside) {
+    private static NodeId coordinator(Topology topology, String excludedDatacenter) {
         return topology.ring().nodes().stream()
-                .filter(node -> !topology.ring().location(node).datacenter().equals(outside))
+                .filter(node -> !topology.ring().location(node).datacenter().equals(excludedDatacenter))
                 .max(Comparator.comparing(topology::isUp))
                 .orElseThrow();
     }
@@ -170,7 +180,8 @@ public final class Sequences {
         return OperatorAction.Requested.of(topology.isUp(node) ? new Decommission(node, force) : new RemoveNode(node));
     }
 
-    private static OperatorAction alter(NodeId by, String keyspace, String datacenter, int factor) {
-        return OperatorAction.Requested.of(new Alter(by, Optional.of(keyspace), factor, Optional.of(datacenter)));
+    private static OperatorAction alter(NodeId coordinator, String keyspace, String datacenter, int factor) {
+        return OperatorAction.Requested.of(
+                new Alter(coordinator, Optional.of(keyspace), factor, Optional.of(datacenter)));
     }
 }

@@ -1,20 +1,16 @@
 package io.ringsim.process;
 
+import static io.ringsim.process.NodeWork.entryBytes;
 import static java.util.Objects.requireNonNull;
 
 import io.ringsim.coordinator.HintSettings;
 import io.ringsim.coordinator.ReadRouting;
-import io.ringsim.coordinator.StorageMessage;
 import io.ringsim.data.TableId;
 import io.ringsim.hardware.NodeDisks;
 import io.ringsim.hardware.NodeResource;
 import io.ringsim.network.simulated.CutLinks;
 import io.ringsim.network.simulated.NetworkObserver;
-import io.ringsim.network.simulated.SimulatedNetwork.MessageRate;
 import io.ringsim.node.Node;
-import io.ringsim.resource.Arrivals;
-import io.ringsim.resource.ResourceQueue;
-import io.ringsim.resource.SharedArrivals;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.NodeSet;
 import io.ringsim.ring.RingView;
@@ -22,13 +18,10 @@ import io.ringsim.runtime.EventQueue;
 import io.ringsim.schema.Schema;
 import io.ringsim.setup.RingDesign;
 import io.ringsim.setup.RingSettings;
-import io.ringsim.setup.ServiceCosts;
 import io.ringsim.setup.Shortcut;
 import io.ringsim.setup.TableTraffic;
 import io.ringsim.storage.Coverage;
 import io.ringsim.storage.SizedData;
-import io.ringsim.storage.disk.DiskQueue;
-import io.ringsim.storage.engine.SyncMode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -43,6 +36,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.ObjDoubleConsumer;
 import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -68,7 +62,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BackgroundTraffic implements NetworkObserver {
     private static final long SECOND = 1_000_000_000;
-    private static final long MEBIBYTE = 1 << 20;
 
     /** The size of a read request or an acknowledgement, and the overhead of a message or log entry with a row. */
     public static final int HEADER_BYTES = 100;
@@ -88,57 +81,27 @@ public final class BackgroundTraffic implements NetworkObserver {
             RingView view,
             Schema schema,
             List<NodeId> serving,
-            SortedSet<NodeId> responding,
-            List<NodeId> slow,
+            SortedSet<NodeId> respondingNodes,
+            List<NodeId> slowNodes,
             int linkChanges) {}
 
     /**
      * The compaction of one node, in bytes per second.
      *
-     * @param lasts the seconds for which that rate holds at least, unless the load changes
+     * @param holdSeconds the seconds for which that rate holds at least, unless the load changes
      */
-    private record Compacting(double limit, double rate, double lasts) {
-        static final Compacting NONE = new Compacting(0, 0, 0);
+    private record CompactionRate(double limit, double rate, double holdSeconds) {
+        static final CompactionRate NONE = new CompactionRate(0, 0, 0);
+
+        /** The relative difference from which a rate counts as changed. */
+        private static final double RATE_TOLERANCE = 0.1;
 
         /** Returns the compaction of the next update. A rate that has just changed may be that of a backlog's last bytes. */
-        Compacting next(double nextLimit, double nextRate, double backlog) {
-            boolean hasChanged = Math.abs(nextRate - rate) > 0.1 * nextRate;
+        CompactionRate next(double nextLimit, double nextRate, double backlog) {
+            boolean hasChanged = Math.abs(nextRate - rate) > RATE_TOLERANCE * nextRate;
             boolean isDraining = backlog > 0 && nextLimit > 0;
             double drainSeconds = isDraining ? backlog / nextLimit : Double.MAX_VALUE;
-            return new Compacting(nextLimit, nextRate, hasChanged ? 0 : drainSeconds);
-        }
-    }
-
-    /** The work of one node per second. */
-    private static final class Work {
-        private final List<Arrivals> disk = new ArrayList<>();
-        private final List<CompactionBacklog> backlogs = new ArrayList<>();
-        private final List<MessageRate> sent = new ArrayList<>();
-        private final List<MessageRate> received = new ArrayList<>();
-
-        /** The part of the requests that other replicas get at the same times. */
-        private double sharedRequests;
-
-        private double writes;
-        private double bytesRead;
-        private double bytesWritten;
-
-        private double spareReads;
-        private double diskReadNanos;
-
-        /** The reads, including speculative retries. */
-        private double reads;
-        /** The SSTables that the reads visit. */
-        private double sstables;
-
-        /** Returns the mean over the background reads or, if there are none, the highest value of any table. */
-        double sstablesPerRead() {
-            return reads > 0
-                    ? sstables / reads
-                    : backlogs.stream()
-                            .mapToDouble(CompactionBacklog::sstablesPerRead)
-                            .max()
-                            .orElse(1);
+            return new CompactionRate(nextLimit, nextRate, hasChanged ? 0 : drainSeconds);
         }
     }
 
@@ -155,7 +118,7 @@ public final class BackgroundTraffic implements NetworkObserver {
     private final Map<NodeId, Double> pendingHints = new TreeMap<>();
 
     private boolean isDeliveringHints;
-    private Optional<Topology> routed = Optional.empty();
+    private Optional<Topology> routedTopology = Optional.empty();
     private Optional<FilledDisk> failure = Optional.empty();
     private double commonRate;
     private double requestRate;
@@ -180,19 +143,19 @@ public final class BackgroundTraffic implements NetworkObserver {
     private long frozenAt = Long.MAX_VALUE;
 
     /** The compaction of each node at the last update. */
-    private final Map<NodeId, Compacting> compacting = new HashMap<>();
+    private final Map<NodeId, CompactionRate> compactionRates = new HashMap<>();
 
     /** The seconds for which the traffic has been applied. They end in the future, within a second of an update. */
     private long seconds;
 
-    private long skippedMax = SECONDS_PER_UPDATE_MAX;
+    private long skippedSecondsMax = SECONDS_PER_UPDATE_MAX;
 
     private long startedAt;
     private Duration updatedAt = Duration.ZERO;
     private EventQueue.@Nullable Event nextUpdate;
 
     /** The seconds after which the next update is due. */
-    private long dueAfter;
+    private long nextUpdateSecond;
 
     private boolean isStopped;
 
@@ -200,7 +163,7 @@ public final class BackgroundTraffic implements NetworkObserver {
      * The nodes that were slow at the last update. The snitch thus reacts after at least a second, so that the peak of a
      * slow disk does not depend on the instant between two updates at which a fault begins.
      */
-    private List<NodeId> measuredSlow = List.of();
+    private List<NodeId> lastSlowNodes = List.of();
 
     BackgroundTraffic(RunningRing ring) {
         this.ring = ring;
@@ -271,7 +234,11 @@ public final class BackgroundTraffic implements NetworkObserver {
 
     /** Returns the bytes per second that the node rewrites because of background writes. */
     double compactionRate(NodeId node) {
-        return isStopped ? 0 : compacting.getOrDefault(node, Compacting.NONE).rate();
+        return isStopped ? 0 : compactionOf(node).rate();
+    }
+
+    private CompactionRate compactionOf(NodeId node) {
+        return compactionRates.getOrDefault(node, CompactionRate.NONE);
     }
 
     /** Returns the hints that the node stores. */
@@ -316,7 +283,7 @@ public final class BackgroundTraffic implements NetworkObserver {
 
     /** Puts all writes so far on the disks. */
     void flush() {
-        if (isActive() && routed.isPresent() && seconds <= frozenAt) {
+        if (isActive() && routedTopology.isPresent() && seconds <= frozenAt) {
             catchUp();
             for (var table : tables) {
                 writesOf(table).flush(sharesOf(table), node -> onDiskFull(node, table));
@@ -346,14 +313,14 @@ public final class BackgroundTraffic implements NetworkObserver {
             writes.values().forEach(TableWrites::onRoutingChanged);
             isStopped = true;
             requestRate = 0;
-            ring.nodes().forEach(node -> apply(node, new Work()));
+            ring.nodes().forEach(node -> applyLoad(node, new NodeWork(ring, node)));
             observers.forEach(Runnable::run);
         }
     }
 
     /** Keeps the time between two updates at or below a limit, but not below 1 s. */
     public void limitPeriod(Duration limit) {
-        skippedMax = Math.min(skippedMax, Math.max(0, limit.toSeconds() - 1));
+        skippedSecondsMax = Math.min(skippedSecondsMax, Math.max(0, limit.toSeconds() - 1));
     }
 
     void onState(Node.State state) {
@@ -384,6 +351,7 @@ public final class BackgroundTraffic implements NetworkObserver {
         if (isStopped) {
             return;
         }
+
         catchUp();
         if (stageEnds(seconds - 1).anyMatch(end -> end <= seconds)) {
             ring.steadyState().end();
@@ -394,16 +362,19 @@ public final class BackgroundTraffic implements NetworkObserver {
                 .mapToDouble(table -> table.traffic().reads().at(elapsed())
                         + table.traffic().writes().at(elapsed()))
                 .sum();
+
         var topology = topology();
-        if (!topology.equals(routed) || !hasCurrentShares(elapsed())) {
+        if (!topology.equals(routedTopology) || !hasCurrentShares(elapsed())) {
             flush();
             writes.values().forEach(TableWrites::onRoutingChanged);
             topology.ifPresent(this::route);
         }
-        routed = topology;
+        routedTopology = topology;
+
         var work = advance(1);
-        work.forEach(this::apply);
-        topology.ifPresent(current -> measuredSlow = slow(current.serving()));
+        work.forEach(this::applyLoad);
+
+        topology.ifPresent(current -> lastSlowNodes = slowNodes(current.serving()));
         readQueues();
         estimateRetries(work);
         scheduleUpdate(seconds + secondsToSkip());
@@ -429,13 +400,13 @@ public final class BackgroundTraffic implements NetworkObserver {
     }
 
     /** Sets the speculative retries of the next update, from the load of this one. */
-    private void estimateRetries(Map<RunningNode, Work> work) {
+    private void estimateRetries(Map<RunningNode, NodeWork> work) {
         var datacenters = new TreeMap<String, List<SpeculativeLoad.Replica>>();
-        work.forEach((node, ofNode) -> {
-            if (ofNode.reads + ofNode.spareReads > 0) {
+        work.forEach((node, nodeWork) -> {
+            if (nodeWork.isReadReplica()) {
                 datacenters
                         .computeIfAbsent(node.location().datacenter(), any -> new ArrayList<>())
-                        .add(asReplica(node, ofNode));
+                        .add(nodeWork.asReplica(retryShares.getOrDefault(node.id(), 0.0)));
             }
         });
         var requests = settings.requests();
@@ -450,32 +421,8 @@ public final class BackgroundTraffic implements NetworkObserver {
         retryShares = next;
     }
 
-    private SpeculativeLoad.Replica asReplica(RunningNode node, Work work) {
-        var cpu = node.delay(NodeResource.CPU);
-        var disk = node.delay(NodeResource.DISK);
-        double cpuNanos = node.cpu()
-                        .arrivals(0, ServiceCosts.readCpuFactor(work.sstablesPerRead()))
-                        .meanNanos()
-                * cpu.slowdown();
-        double diskNanos = work.reads > 0 ? disk.slowdown() * work.diskReadNanos / work.reads : 0;
-        double roundTrip =
-                2.0 * settings.network().sameDatacenter().latency().median().toNanos();
-        double retries = work.spareReads * retryShares.getOrDefault(node.id(), 0.0);
-        double cpuCost = cpuNanos / node.settings().costs().cores();
-        double cpuUse = cpu.utilization() - retries * cpuCost / SECOND;
-        double diskUse = disk.utilization() - retries * diskNanos / SECOND;
-        double cost = cpuUse > diskUse ? cpuCost : diskNanos;
-        return new SpeculativeLoad.Replica(
-                node.id(),
-                work.reads - retries,
-                roundTrip + cpuNanos + diskNanos,
-                cost,
-                Math.max(cpuUse, diskUse),
-                work.spareReads * cost / SECOND);
-    }
-
     private void scheduleUpdate(long after) {
-        dueAfter = after;
+        nextUpdateSecond = after;
         nextUpdate = ring.simulation().events().schedule(startedAt + after * SECOND - now(), this::update);
     }
 
@@ -486,11 +433,10 @@ public final class BackgroundTraffic implements NetworkObserver {
         }
         long steady = ring.steadyState().length().toSeconds();
         long untilNextStage = stageEnds(seconds - 1).min().orElse(Long.MAX_VALUE) - seconds;
-        long skipped = Math.min(Math.min(skippedMax, steady / UPDATES_PER_STEADY_STATE), untilNextStage);
+        long skipped = Math.min(Math.min(skippedSecondsMax, steady / UPDATES_PER_STEADY_STATE), untilNextStage);
         skipped = Math.min(skipped, (long) stableSeconds);
         for (var node : ring.nodes()) {
-            skipped = Math.min(skipped, (long)
-                    compacting.getOrDefault(node.id(), Compacting.NONE).lasts());
+            skipped = Math.min(skipped, (long) compactionOf(node.id()).holdSeconds());
         }
         while (skipped > 0 && !hasCurrentShares(elapsed().plusSeconds(skipped))) {
             skipped /= 2;
@@ -509,7 +455,7 @@ public final class BackgroundTraffic implements NetworkObserver {
 
     /** Applies the seconds that have been skipped so far, and updates the load at the next whole second. */
     void onLoadChanged() {
-        if (isActive() && nextUpdate != null && dueAfter > seconds) {
+        if (isActive() && nextUpdate != null && nextUpdateSecond > seconds) {
             catchUp();
             if (nextUpdate.cancel()) {
                 scheduleUpdate(seconds);
@@ -519,38 +465,37 @@ public final class BackgroundTraffic implements NetworkObserver {
 
     /** Applies the skipped seconds that have begun, with the routing and the compaction limits of the last update. */
     private void catchUp() {
-        long skipped = Math.min(dueAfter, Math.floorDiv(now() - startedAt + SECOND - 1, SECOND)) - seconds;
+        long skipped = Math.min(nextUpdateSecond, Math.floorDiv(now() - startedAt + SECOND - 1, SECOND)) - seconds;
         if (skipped > 0) {
             seconds += skipped;
             advance(skipped)
-                    .forEach((node, work) -> compact(
-                            work.backlogs,
-                            skipped
-                                    * compacting
-                                            .getOrDefault(node.id(), Compacting.NONE)
-                                            .limit()));
+                    .forEach((node, work) ->
+                            work.compact(skipped * compactionOf(node.id()).limit()));
         }
     }
 
-    /** Advances the tables by the last so many of the {@link #seconds}, and returns each node's work per second. */
-    private Map<RunningNode, Work> advance(long length) {
-        var work = new LinkedHashMap<RunningNode, Work>();
-        ring.nodes().forEach(node -> work.put(node, new Work()));
-        if (routed.isEmpty()) {
+    /** Advances the tables by the last {@code length} of the {@link #seconds}, and returns each node's work per second. */
+    private Map<RunningNode, NodeWork> advance(long length) {
+        var work = new LinkedHashMap<RunningNode, NodeWork>();
+        ring.nodes().forEach(node -> work.put(node, new NodeWork(ring, node)));
+        if (routedTopology.isEmpty()) {
             return work;
         }
         boolean wasDelivering = isDeliveringHints;
         isDeliveringHints = false;
-        var hintShares = hintShares(routed.get(), length);
+        var hintShares = hintShares(routedTopology.get(), length);
         for (var table : tables) {
             var delivered = seconds <= frozenAt
-                    ? advanceHints(table, routed.get(), hintShares, work, length)
-                    : frozenHints(table, routed.get(), hintShares, length);
+                    ? advanceHints(table, routedTopology.get(), hintShares, work, length)
+                    : frozenHintRates(table, routedTopology.get(), hintShares, length);
             work.forEach(
-                    (node, ofNode) -> addWork(table, node, delivered.getOrDefault(node.id(), 0.0), ofNode, length));
+                    (node, nodeWork) -> addWork(table, node, delivered.getOrDefault(node.id(), 0.0), nodeWork, length));
         }
         storeHints();
-        if (seconds % SECONDS_PER_FLUSH < length || (wasDelivering && pendingHints.isEmpty())) {
+
+        boolean isFlushDue = seconds % SECONDS_PER_FLUSH < length;
+        boolean hasDeliveredLastHint = wasDelivering && pendingHints.isEmpty();
+        if (isFlushDue || hasDeliveredLastHint) {
             flush();
         }
         return work;
@@ -600,39 +545,37 @@ public final class BackgroundTraffic implements NetworkObserver {
                         state.knowledge().view(),
                         state.schema(),
                         serving,
-                        responding(state, serving, joining),
-                        routed.map(Topology::serving).equals(Optional.of(serving)) ? measuredSlow : slow(serving),
+                        respondingNodes(state, serving, joining),
+                        routedTopology.map(Topology::serving).equals(Optional.of(serving))
+                                ? lastSlowNodes
+                                : slowNodes(serving),
                         linkChanges));
     }
 
     /** Returns the nodes that get writes. A replacement at the same address stays down while it streams. */
-    private static SortedSet<NodeId> responding(Node.State reference, List<NodeId> serving, List<NodeId> joining) {
-        var responding = new TreeSet<>(serving);
+    private static SortedSet<NodeId> respondingNodes(Node.State reference, List<NodeId> serving, List<NodeId> joining) {
+        var respondingNodes = new TreeSet<>(serving);
         var knowledge = reference.knowledge();
         joining.stream()
                 .filter(node -> !knowledge.view().ring().isMember(node)
                         || knowledge.up().contains(node))
-                .forEach(responding::add);
-        return responding;
+                .forEach(respondingNodes::add);
+        return respondingNodes;
     }
 
     /** Returns the nodes that the dynamic snitch would avoid, because a read takes their disk much longer than the median. */
-    private List<NodeId> slow(List<NodeId> serving) {
+    private List<NodeId> slowNodes(List<NodeId> serving) {
         if (!settings.requests().routing().dynamicSnitch()) {
             return List.of();
         }
         long now = now();
         ToLongFunction<NodeId> readTime =
-                node -> ring.node(node).sizedDisk().queue().readNanos(now, readNanos(ring.node(node), 0));
+                node -> ring.node(node).sizedDisk().queue().readNanos(now, NodeWork.readNanos(ring.node(node), 0));
         long median = serving.stream().mapToLong(readTime).sorted().toArray()[(serving.size() - 1) / 2];
+        double limit = (1 + settings.requests().routing().badnessThreshold()) * median;
         return serving.stream()
-                .filter(node -> readTime.applyAsLong(node)
-                        > (1 + settings.requests().routing().badnessThreshold()) * median)
+                .filter(node -> readTime.applyAsLong(node) > limit)
                 .toList();
-    }
-
-    private static long readNanos(RunningNode node, int bytes) {
-        return node.settings().costs().readNanos(bytes, node.settings().storage());
     }
 
     private void route(Topology topology) {
@@ -642,7 +585,7 @@ public final class BackgroundTraffic implements NetworkObserver {
                     .keyspace(table.id().keyspace())
                     .orElseThrow()
                     .keyspace();
-            var placement = new TrafficRouter.Placement(topology.view(), keyspace, topology.slow());
+            var placement = new TrafficRouter.Placement(topology.view(), keyspace, topology.slowNodes());
             var router = routerOf(table.id())
                     .filter(cached -> cached.placement().equals(placement))
                     .orElseGet(
@@ -668,27 +611,34 @@ public final class BackgroundTraffic implements NetworkObserver {
      * peers ({@code HintsDispatchExecutor}), so a receiver gets all of it only if all its peers have hints.
      */
     private Map<NodeId, Double> hintShares(Topology topology, long length) {
-        var hintShares = new TreeMap<NodeId, Double>();
+        var deliverableBytes = new TreeMap<NodeId, Double>();
         var senders = new HashMap<NodeId, Set<NodeId>>();
         for (var table : tables) {
-            writesOf(table)
-                    .hints()
-                    .forEach((node, hints) -> hints.forEachHolder((holder, count) -> {
-                        if (reaches(topology, holder, node)) {
-                            hintShares.merge(node, count * entryBytes(table), Double::sum);
-                            senders.computeIfAbsent(node, any -> new HashSet<>())
-                                    .add(holder);
-                        }
-                    }));
+            for (var backlog : writesOf(table).hints().entrySet()) {
+                NodeId receiver = backlog.getKey();
+                backlog.getValue().forEachHolder((holder, count) -> {
+                    if (reaches(topology, holder, receiver)) {
+                        deliverableBytes.merge(receiver, count * entryBytes(table), Double::sum);
+                        senders.computeIfAbsent(receiver, any -> new HashSet<>())
+                                .add(holder);
+                    }
+                });
+            }
         }
+
         int peers = Math.max(1, topology.view().ring().nodes().size() - 1);
         double throttle = topology.serving().stream()
-                .mapToDouble(node -> orUnlimited(hintSettings(ring.node(node)).bytesPerSecond()))
+                .mapToDouble(node -> (double)
+                        NodeDisks.orUnlimited(hintSettings(ring.node(node)).bytesPerSecond()))
                 .average()
                 .orElseThrow();
-        hintShares.replaceAll((node, bytes) -> shedShares.containsKey(node)
-                ? 0
-                : Math.min(1, throttle * requireNonNull(senders.get(node)).size() / peers * length / bytes));
+
+        var hintShares = new TreeMap<NodeId, Double>();
+        deliverableBytes.forEach((receiver, bytes) -> {
+            double allowedBytes =
+                    throttle * requireNonNull(senders.get(receiver)).size() / peers * length;
+            hintShares.put(receiver, shedShares.containsKey(receiver) ? 0 : Math.min(1, allowedBytes / bytes));
+        });
         return hintShares;
     }
 
@@ -696,24 +646,20 @@ public final class BackgroundTraffic implements NetworkObserver {
         return node.tuningAt(updatedAt).requests().hints();
     }
 
-    private static int entryBytes(RingDesign.Table table) {
-        return table.traffic().rowBytes() + HEADER_BYTES;
-    }
-
     /** Counts a table's writes, stores and delivers its hints, and returns the hints per second that each node receives. */
     private Map<NodeId, Double> advanceHints(
             RingDesign.Table table,
             Topology topology,
             Map<NodeId, Double> hintShares,
-            Map<RunningNode, Work> work,
+            Map<RunningNode, NodeWork> work,
             long length) {
         var hints = writesOf(table).hints();
         hints.forEach((node, backlog) -> backlog.followMembers(
                 !sharesOf(table).of(node).ranges.isEmpty(),
                 ring.node(topology.serving().get(0))));
         var growth = new TreeMap<NodeId, Double>();
-        hints.values()
-                .forEach(backlog -> backlog.forEachHolder((node, count) -> growth.merge(node, -count, Double::sum)));
+        forEachHintHolder(table, (holder, count) -> growth.merge(holder, -count, Double::sum));
+
         var delivered = new TreeMap<NodeId, Double>();
         hints.forEach((node, backlog) -> {
             double count =
@@ -727,35 +673,38 @@ public final class BackgroundTraffic implements NetworkObserver {
                         length,
                         shedShares,
                         node -> hintSettings(node).window());
-        hints.values()
-                .forEach(backlog -> backlog.forEachHolder((node, count) -> growth.merge(node, count, Double::sum)));
-        growth.forEach((node, count) -> {
-            var ofHolder = requireNonNull(work.get(ring.node(node)));
-            ofHolder.bytesWritten += Math.max(0, count) / length * entryBytes(table);
-            ofHolder.bytesRead += Math.max(0, -count) / length * entryBytes(table);
-            exchange(ofHolder.sent, ofHolder.received, -count / length, entryBytes(table));
-        });
+
+        forEachHintHolder(table, (holder, count) -> growth.merge(holder, count, Double::sum));
+        growth.forEach(
+                (holder, count) -> requireNonNull(work.get(ring.node(holder))).addHintGrowth(table, count, length));
         return delivered;
     }
 
+    /** Passes each coordinator with hints of a table, and their number, to a consumer: once for each target replica. */
+    private void forEachHintHolder(RingDesign.Table table, ObjDoubleConsumer<NodeId> consumer) {
+        writesOf(table).hints().values().forEach(backlog -> backlog.forEachHolder(consumer));
+    }
+
     /** Returns the hints per second that each node would still be receiving, if the data were not frozen. */
-    private Map<NodeId, Double> frozenHints(
+    private Map<NodeId, Double> frozenHintRates(
             RingDesign.Table table, Topology topology, Map<NodeId, Double> hintShares, long length) {
         var delivered = new TreeMap<NodeId, Double>();
-        writesOf(table)
-                .hints()
-                .forEach((node, backlog) -> backlog.forEachHolder((holder, count) -> {
-                    double sharePerSecond = hintShares.getOrDefault(node, 0.0) / length;
-                    if (reaches(topology, holder, node) && sharePerSecond * (seconds - frozenAt) <= 1) {
-                        delivered.merge(node, count * sharePerSecond, Double::sum);
-                    }
-                }));
+        for (var backlog : writesOf(table).hints().entrySet()) {
+            NodeId receiver = backlog.getKey();
+            double sharePerSecond = hintShares.getOrDefault(receiver, 0.0) / length;
+            boolean hasHintsLeft = sharePerSecond * (seconds - frozenAt) <= 1;
+            backlog.getValue().forEachHolder((holder, count) -> {
+                if (reaches(topology, holder, receiver) && hasHintsLeft) {
+                    delivered.merge(receiver, count * sharePerSecond, Double::sum);
+                }
+            });
+        }
         return delivered;
     }
 
     private boolean reaches(Topology topology, NodeId from, NodeId to) {
-        return topology.responding().contains(from)
-                && topology.responding().contains(to)
+        return topology.respondingNodes().contains(from)
+                && topology.respondingNodes().contains(to)
                 && !markedDownBy(from).contains(to)
                 && !ring.network().isCut(from, to)
                 && !ring.network().isCut(to, from);
@@ -767,14 +716,12 @@ public final class BackgroundTraffic implements NetworkObserver {
         pendingHints.keySet().forEach(node -> bytes.put(node, 0L));
         pendingHints.clear();
         for (var table : tables) {
-            writesOf(table)
-                    .hints()
-                    .values()
-                    .forEach(backlog -> backlog.forEachHolder((node, count) -> {
-                        pendingHints.merge(node, count, Double::sum);
-                        bytes.merge(node, Math.round(count * entryBytes(table)), Long::sum);
-                    }));
+            forEachHintHolder(table, (holder, count) -> {
+                pendingHints.merge(holder, count, Double::sum);
+                bytes.merge(holder, Math.round(count * entryBytes(table)), Long::sum);
+            });
         }
+
         bytes.forEach((node, needed) -> {
             var disk = ring.node(node).sizedDisk();
             disk.setHintBytes(Math.min(needed, disk.hintBytes() + disk.free()));
@@ -785,94 +732,31 @@ public final class BackgroundTraffic implements NetworkObserver {
     }
 
     /** Adds the work that a table causes on a node, which also receives some hints per second. */
-    private void addWork(RingDesign.Table table, RunningNode node, double hints, Work work, long length) {
-        int rowBytes = table.traffic().rowBytes();
+    private void addWork(RingDesign.Table table, RunningNode node, double hints, NodeWork work, long length) {
         var share = sharesOf(table).of(node.id());
         var backlog = backlogs.computeIfAbsent(table.id(), any -> new HashMap<>())
                 .computeIfAbsent(
                         node.id(), any -> new CompactionBacklog(table.shape().compaction(), settings.engine()));
         backlog.setStreamed(node.sizedDisk().backlog(table.id()).overlap());
-        double sstables = backlog.sstablesPerRead();
-        double applied = share.writes + hints;
-        double flushed = table.shape().compressed(applied * rowBytes);
-        work.backlogs.add(backlog);
-        double reads = share.reads + share.spareReads * retryShares.getOrDefault(node.id(), 0.0);
-        work.reads += reads;
-        work.spareReads += share.spareReads;
-        work.sstables += reads * sstables;
-        work.diskReadNanos += reads * sstables * readNanos(node, rowBytes);
-        work.sharedRequests += Math.min(sharesOf(table).commonRate(), share.reads + share.writes);
-        work.writes += applied;
-        work.disk.add(Arrivals.of(reads, (long) (readNanos(node, rowBytes) * sstables)));
-        work.bytesWritten += applied * entryBytes(table) + flushed; // the commit log, and the flush
-        exchange(work.sent, work.received, share.rowsSent, entryBytes(table));
-        exchange(work.received, work.sent, share.rowsReceived + hints, entryBytes(table));
-        backlog.addFlushed(
-                length * flushed,
-                node.sizedDisk().store().table(table.id()).bytes(),
-                node.sizedDisk().compactedWrites(table.id()));
+
+        work.addReads(table, share, retryShares.getOrDefault(node.id(), 0.0), backlog.sstablesPerRead());
+        work.addWrites(table, share.writes + hints, backlog, length);
+        work.addSharedRequests(Math.min(sharesOf(table).commonRate(), share.reads + share.writes));
+        work.addSentRows(table, share.rowsSent);
+        work.addReceivedRows(table, share.rowsReceived + hints);
     }
 
-    private static void exchange(List<MessageRate> rows, List<MessageRate> headers, double perSecond, int bytes) {
-        if (perSecond > 0) {
-            rows.add(new MessageRate(perSecond, bytes));
-            headers.add(new MessageRate(perSecond, HEADER_BYTES));
-        }
-    }
-
-    private void apply(RunningNode node, Work work) {
+    /** Runs a node's compaction for one second, and sets the background load of its resources. */
+    private void applyLoad(RunningNode node, NodeWork work) {
         long now = now();
-        var disk = node.sizedDisk().queue().resource();
-        var cpu = node.cpu().queue();
-        var storage = node.settings().storage();
-        double perRead = 1 / orUnlimited(storage.readBytesPerSecond());
-        double perWritten = 1 / orUnlimited(storage.writeBytesPerSecond());
-        double cpuPerByte = (double) node.settings().costs().rewriteNanos(MEBIBYTE) / MEBIBYTE / SECOND;
-        double sequential = work.bytesRead * perRead
-                + work.bytesWritten * perWritten
-                + work.writes * NodeDisks.NANOS_PER_OPERATION / SECOND;
+        double availableRate = work.compactionLimit(now);
+        double limit = roleOf(node) == NodeRole.STOPPED ? 0 : availableRate;
+        double rate = work.compact(limit);
+        compactionRates.put(
+                node.id(), compactionOf(node.id()).next(limit, rate, (double) compactionBacklog(node.id())));
 
-        double possible = Math.min(
-                disk.availableToBackground(now) / (perRead + perWritten), cpu.availableToBackground(now) / cpuPerByte);
-        double throttle =
-                orUnlimited(node.tuningAt(ring.now()).engine().compaction().throughput());
-        double share = node.sizedDisk().isRewriting() ? throttle / 2 : throttle;
-        double limit = roleOf(node) == NodeRole.STOPPED ? 0 : Math.min(possible, share);
-        double compacted = compact(work.backlogs, limit);
-        var before = compacting.getOrDefault(node.id(), Compacting.NONE);
-        compacting.put(node.id(), before.next(limit, compacted, (double) compactionBacklog(node.id())));
-
-        // Unlike compaction, the commit log and flushes cannot be postponed, so they queue like requests.
-        long slice = DiskQueue.nanosFor(ResourceQueue.SLICE_BYTES, storage.readBytesPerSecond());
-        if (sequential > 0 && slice > 0) {
-            work.disk.add(Arrivals.of(sequential * SECOND / slice, slice));
-        }
-        disk.setBackground(now, work.disk, compacted * (perRead + perWritten));
-        double requests = work.reads + work.writes;
-        double sstables = work.sstablesPerRead();
-        double factor =
-                requests == 0 ? 1 : (work.reads * ServiceCosts.readCpuFactor(sstables) + work.writes) / requests;
-        cpu.setBackground(
-                now,
-                List.of(node.cpu().arrivals(requests - work.sharedRequests, factor)),
-                new SharedArrivals(arrivalSeed, commonRate, node.cpu().arrivals(work.sharedRequests, factor)),
-                compacted * cpuPerByte);
-        node.setSSTablesPerRead(sstables);
-        if (settings.engine().sync() instanceof SyncMode.Batch) {
-            node.cpu().awaitSyncsOf(work.writes, storage.syncTime());
-        }
-        ring.network().setBackground(node.id(), StorageMessage.CHANNEL, work.sent, work.received);
-    }
-
-    /** Compacts up to {@code limit} bytes, and returns the bytes compacted. */
-    private static double compact(List<CompactionBacklog> backlogs, double limit) {
-        double flushed =
-                backlogs.stream().mapToDouble(CompactionBacklog::flushedBytes).sum();
-        backlogs.forEach(backlog -> backlog.compact(flushed <= limit ? 1 : limit / flushed));
-        return Math.min(limit, flushed);
-    }
-
-    private static double orUnlimited(long bytesPerSecond) {
-        return (double) NodeDisks.orUnlimited(bytesPerSecond);
+        work.loadDisk(now, rate);
+        work.loadCpu(now, rate, arrivalSeed, commonRate);
+        work.loadNetwork();
     }
 }

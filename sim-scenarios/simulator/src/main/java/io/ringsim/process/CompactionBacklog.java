@@ -5,23 +5,24 @@ import io.ringsim.storage.sized.Compaction;
 
 /**
  * The mean compaction load of the background writes to one table on one node, and its effect on reads. A short run would
- * otherwise see none of the large compactions. Those that the disk does run are deducted.
+ * otherwise see none of the large compactions. The compactions that the simulated disk runs by itself are deducted.
  */
 final class CompactionBacklog {
     private final Compaction strategy;
     private final long memtableBytes;
     private final int fanOut;
 
-    /** The bytes to rewrite because of flushes, and the number of those flushes. */
-    private double flushed;
+    /** The bytes to rewrite because of flushes. */
+    private double pendingBytes;
 
-    private double flushes;
+    /** The number of flushes whose SSTables wait for compaction. */
+    private double pendingFlushes;
 
     /** The part of the disk's own compactions that has been deducted. */
-    private double deducted;
+    private double deductedBytes;
 
     /** The mean number of streamed or flushed SSTables on the disk that wait for compaction, and cover a token. */
-    private double streamed;
+    private double streamedOverlap;
 
     CompactionBacklog(Compaction strategy, EngineSettings engine) {
         this.strategy = strategy;
@@ -30,29 +31,29 @@ final class CompactionBacklog {
     }
 
     double flushedBytes() {
-        return flushed;
+        return pendingBytes;
     }
 
     void addFlushed(double bytes, long tableBytes, long compactedByDisk) {
         double rewrites = rewrites(tableBytes);
-        double done = Math.max(0, Math.min(bytes * rewrites, compactedByDisk - deducted));
-        deducted += done;
-        flushed += bytes * rewrites - done;
-        flushes += rewrites == 0 ? 0 : bytes / memtableBytes;
+        double alreadyCompactedBytes = Math.max(0, Math.min(bytes * rewrites, compactedByDisk - deductedBytes));
+        deductedBytes += alreadyCompactedBytes;
+        pendingBytes += bytes * rewrites - alreadyCompactedBytes;
+        pendingFlushes += rewrites == 0 ? 0 : bytes / memtableBytes;
     }
 
     void setStreamed(double overlap) {
-        streamed = overlap;
+        streamedOverlap = overlap;
     }
 
     /** Completes the given fraction of the work. */
     void compact(double fraction) {
-        flushed *= 1 - fraction;
-        flushes *= 1 - fraction;
+        pendingBytes *= 1 - fraction;
+        pendingFlushes *= 1 - fraction;
     }
 
     double sstablesPerRead() {
-        return sstablesPerRead(flushes + streamed, fanOut);
+        return sstablesPerRead(pendingFlushes + streamedOverlap, fanOut);
     }
 
     /**
@@ -60,8 +61,8 @@ final class CompactionBacklog {
      * are merged first, also by LCS ({@code LeveledManifest#getSTCSInL0CompactionCandidate}), so the waiting ones form
      * size tiers that are half full on average.
      */
-    static double sstablesPerRead(double waiting, int fanOut) {
-        return 1 + (fanOut - 1) / 2.0 * StrictMath.log1p(waiting) / StrictMath.log(fanOut);
+    static double sstablesPerRead(double waitingSSTables, int fanOut) {
+        return 1 + (fanOut - 1) / 2.0 * StrictMath.log1p(waitingSSTables) / StrictMath.log(fanOut);
     }
 
     /** Returns how often compaction rewrites a flushed byte. */

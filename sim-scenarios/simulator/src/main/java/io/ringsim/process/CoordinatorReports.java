@@ -12,8 +12,8 @@ import java.util.function.LongSupplier;
 /** Receives what the coordinators of a ring report besides the outcomes of requests. */
 public final class CoordinatorReports implements RequestListener {
     private final List<RingObserver> listeners;
-    private final Map<NodeId, Integer> hints = new HashMap<>();
-    private final List<LongSupplier> pauses = new ArrayList<>();
+    private final Map<NodeId, Integer> pendingHintCounts = new HashMap<>();
+    private final List<LongSupplier> pauseTotals = new ArrayList<>();
     private long expiredHints;
     private long removedHints;
     private long hintChanges;
@@ -25,7 +25,7 @@ public final class CoordinatorReports implements RequestListener {
 
     /** Returns the number of hints of real requests that a node has last reported. */
     public int pendingHints(NodeId node) {
-        return hints.getOrDefault(node, 0);
+        return pendingHintCounts.getOrDefault(node, 0);
     }
 
     /** Returns the number of hints that all nodes have discarded because of the hint window or {@code gc_grace_seconds}. */
@@ -45,14 +45,14 @@ public final class CoordinatorReports implements RequestListener {
 
     /** Adds a workload that samples, by the total nanoseconds of its pauses. */
     public void addPauses(LongSupplier nanos) {
-        pauses.add(nanos);
+        pauseTotals.add(nanos);
     }
 
     @Override
     public long skippedNanos() {
-        return pauses.isEmpty()
+        return pauseTotals.isEmpty()
                 ? 0
-                : pauses.stream().mapToLong(LongSupplier::getAsLong).min().orElseThrow();
+                : pauseTotals.stream().mapToLong(LongSupplier::getAsLong).min().orElseThrow();
     }
 
     @Override
@@ -69,7 +69,7 @@ public final class CoordinatorReports implements RequestListener {
     public void onPendingHints(NodeId node, int count, long bytes) {
         removedHints += Math.max(0, pendingHints(node) - count);
         hintChanges += count == pendingHints(node) ? 0 : 1;
-        hints.put(node, count);
+        pendingHintCounts.put(node, count);
     }
 
     @Override

@@ -26,16 +26,18 @@ import java.util.function.Predicate;
 final class FilePermits {
     private static final class Session {
         private final Flow flow;
-        private int unsent;
-        private int held;
+        private int unsentFiles;
+        private int heldPermits;
 
         /** The files that the held permits still cover. */
-        private int permitted;
+        private int permittedFiles;
 
-        /** The CPU time of the receiver for all files, and for the most expensive one. */
+        /** The CPU time of the receiver for all files. */
         private double cost;
 
+        /** The CPU time of the receiver for the most expensive file. */
         private double costMax;
+
         private boolean hasSent;
         private Runnable onPermit = () -> {};
 
@@ -44,33 +46,33 @@ final class FilePermits {
         }
     }
 
-    private final Predicate<Flow> takesSeveral;
+    private final Predicate<Flow> takesSeveralPermits;
     private final Map<Flow, Session> sessions = new HashMap<>();
-    private final Deque<Session> waiting = new ArrayDeque<>();
-    private final Consumer<Runnable> afterHandshakes;
+    private final Deque<Session> waitingSessions = new ArrayDeque<>();
+    private final Consumer<Runnable> handshakeBarrier;
 
     /** The sessions that ask for their first permit, and are not in the queue yet. */
-    private final List<Session> starting = new ArrayList<>();
+    private final List<Session> startingSessions = new ArrayList<>();
 
-    private final List<Session> sending = new ArrayList<>();
+    private final List<Session> sendingSessions = new ArrayList<>();
     private final int cores;
-    private int free;
+    private int freePermits;
 
     /**
      * Creates the permits of a process.
      *
-     * @param afterHandshakes runs a task once the other sessions of a stream plan have been prepared too
+     * @param handshakeBarrier runs a task once the other sessions of a stream plan have been prepared too
      */
-    FilePermits(int cores, Predicate<Flow> takesSeveral, Consumer<Runnable> afterHandshakes) {
-        this.afterHandshakes = afterHandshakes;
+    FilePermits(int cores, Predicate<Flow> takesSeveralPermits, Consumer<Runnable> handshakeBarrier) {
+        this.handshakeBarrier = handshakeBarrier;
         this.cores = cores;
-        this.free = cores;
-        this.takesSeveral = takesSeveral;
+        this.freePermits = cores;
+        this.takesSeveralPermits = takesSeveralPermits;
     }
 
     void onQueued(Flow flow, double cost) {
         var session = sessions.computeIfAbsent(flow, Session::new);
-        session.unsent++;
+        session.unsentFiles++;
         session.cost += cost;
         session.costMax = Math.max(session.costMax, cost);
     }
@@ -80,9 +82,9 @@ final class FilePermits {
      * a session takes at least as long as its largest file. The sessions share the permits.
      */
     double threadsOf(NodeId receiver) {
-        for (var session : sending) {
+        for (var session : sendingSessions) {
             if (session.flow.to().equals(receiver) && session.costMax > 0) {
-                return Math.min(session.cost / session.costMax, (double) cores / sending.size());
+                return Math.min(session.cost / session.costMax, (double) cores / sendingSessions.size());
             }
         }
         return 1;
@@ -91,44 +93,44 @@ final class FilePermits {
     /** Returns whether the next file of a flow must wait. The callback runs when the wait ends. */
     boolean await(Flow flow, Runnable onPermit) {
         var session = sessions.get(flow);
-        if (session == null || session.permitted > 0) {
+        if (session == null || session.permittedFiles > 0) {
             return false;
         }
-        if (session.hasSent && free > 0) {
+        if (session.hasSent && freePermits > 0) {
             grant(session);
             return false;
         }
         session.onPermit = onPermit;
         if (!session.hasSent) {
-            starting.add(session);
-            afterHandshakes.accept(this::enqueueStarting);
-        } else if (session.unsent == 1) {
-            waiting.addFirst(session);
+            startingSessions.add(session);
+            handshakeBarrier.accept(this::enqueueStarting);
+        } else if (session.unsentFiles == 1) {
+            waitingSessions.addFirst(session);
         } else {
-            waiting.addLast(session);
+            waitingSessions.addLast(session);
         }
         return true;
     }
 
     /** Cassandra opens the sessions of a plan in an order that depends only on the addresses, not on the network. */
     private void enqueueStarting() {
-        starting.sort(Comparator.comparing(session -> session.flow.to()));
-        waiting.addAll(starting);
-        starting.clear();
+        startingSessions.sort(Comparator.comparing(session -> session.flow.to()));
+        waitingSessions.addAll(startingSessions);
+        startingSessions.clear();
         grantToWaiting();
     }
 
     boolean isWaiting(Flow flow) {
-        return waiting.stream().anyMatch(session -> session.flow.equals(flow));
+        return waitingSessions.stream().anyMatch(session -> session.flow.equals(flow));
     }
 
     void onSent(Flow flow) {
         var session = sessions.get(flow);
         if (session != null) {
             session.hasSent = true;
-            session.unsent--;
-            session.permitted--;
-            if (session.permitted == 0) {
+            session.unsentFiles--;
+            session.permittedFiles--;
+            if (session.permittedFiles == 0) {
                 release(session);
             }
         }
@@ -137,29 +139,29 @@ final class FilePermits {
     void onStopped(Flow flow) {
         var session = sessions.remove(flow);
         if (session != null) {
-            starting.remove(session);
-            waiting.remove(session);
+            startingSessions.remove(session);
+            waitingSessions.remove(session);
             release(session);
         }
     }
 
     private void grant(Session session) {
-        session.held = takesSeveral.test(session.flow) ? Math.min(free, session.unsent) : 1;
-        session.permitted = session.held;
-        free -= session.held;
-        sending.add(session);
+        session.heldPermits = takesSeveralPermits.test(session.flow) ? Math.min(freePermits, session.unsentFiles) : 1;
+        session.permittedFiles = session.heldPermits;
+        freePermits -= session.heldPermits;
+        sendingSessions.add(session);
     }
 
     private void release(Session session) {
-        sending.remove(session);
-        free += session.held;
-        session.held = 0;
+        sendingSessions.remove(session);
+        freePermits += session.heldPermits;
+        session.heldPermits = 0;
         grantToWaiting();
     }
 
     private void grantToWaiting() {
-        while (free > 0 && !waiting.isEmpty()) {
-            var next = waiting.removeFirst();
+        while (freePermits > 0 && !waitingSessions.isEmpty()) {
+            var next = waitingSessions.removeFirst();
             grant(next);
             next.onPermit.run();
         }

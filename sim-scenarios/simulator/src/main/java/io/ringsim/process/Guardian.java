@@ -50,23 +50,26 @@ final class Guardian extends AbstractBehavior<Guardian.Command> {
 
     private record Answered(Object answer, Consumer<Object> answered) implements Command {}
 
-    private final Consumer<Node.Event> watch;
-    private final BiConsumer<ActorRef<?>, String> notStarted;
+    private final Consumer<Node.Event> eventListener;
+    private final BiConsumer<ActorRef<?>, String> startFailureListener;
 
     private Guardian(
-            ActorContext<Command> context, Consumer<Node.Event> watch, BiConsumer<ActorRef<?>, String> notStarted) {
+            ActorContext<Command> context,
+            Consumer<Node.Event> eventListener,
+            BiConsumer<ActorRef<?>, String> startFailureListener) {
         super(context);
-        this.watch = watch;
-        this.notStarted = notStarted;
+        this.eventListener = eventListener;
+        this.startFailureListener = startFailureListener;
     }
 
     /**
      * Creates the guardian behavior.
      *
-     * @param notStarted is notified, with the reason, of each node that could not open its storage
+     * @param startFailureListener is notified, with the reason, of each node that could not open its storage
      */
-    static Behavior<Command> create(Consumer<Node.Event> watch, BiConsumer<ActorRef<?>, String> notStarted) {
-        return Behaviors.setup(context -> new Guardian(context, watch, notStarted));
+    static Behavior<Command> create(
+            Consumer<Node.Event> eventListener, BiConsumer<ActorRef<?>, String> startFailureListener) {
+        return Behaviors.setup(context -> new Guardian(context, eventListener, startFailureListener));
     }
 
     @Override
@@ -99,30 +102,37 @@ final class Guardian extends AbstractBehavior<Guardian.Command> {
 
     private Behavior<Command> onAsk(Ask ask) {
         var self = getContext().getSelf();
-        ask.request()
-                .accept(getContext()
-                        .spawnAnonymous(Behaviors.receive(Object.class)
-                                .onAnyMessage(answer -> {
-                                    self.tell(new Answered(answer, ask.answered()));
-                                    return Behaviors.stopped();
-                                })
-                                .build()));
+        var replyTo = getContext().spawnAnonymous(awaitingAnswer(ask, self));
+        ask.request().accept(replyTo);
         return this;
     }
 
+    /** Forwards the first message to the guardian, and stops. */
+    private static Behavior<Object> awaitingAnswer(Ask ask, ActorRef<Command> guardian) {
+        return Behaviors.receive(Object.class)
+                .onAnyMessage(answer -> {
+                    guardian.tell(new Answered(answer, ask.answered()));
+                    return Behaviors.stopped();
+                })
+                .build();
+    }
+
     private Behavior<Command> onSubscribe(Subscribe subscribe) {
-        getContext().spawnAnonymous(Behaviors.<Node.State>setup(context -> {
-            context.watch(subscribe.node());
-            subscribe.node().tell(new Node.Watch(context.getSelf()));
-            return Behaviors.receive(Node.State.class)
-                    .onAnyMessage(state -> {
-                        subscribe.subscriber().accept(state);
-                        return Behaviors.same();
-                    })
-                    .onSignal(Terminated.class, ended -> Behaviors.stopped())
-                    .build();
-        }));
+        getContext().spawnAnonymous(Behaviors.<Node.State>setup(context -> subscribing(context, subscribe)));
         return this;
+    }
+
+    /** Passes the states of a node to the subscriber, and stops when the node does. */
+    private static Behavior<Node.State> subscribing(ActorContext<Node.State> context, Subscribe subscribe) {
+        context.watch(subscribe.node());
+        subscribe.node().tell(new Node.Watch(context.getSelf()));
+        return Behaviors.receive(Node.State.class)
+                .onAnyMessage(state -> {
+                    subscribe.subscriber().accept(state);
+                    return Behaviors.same();
+                })
+                .onSignal(Terminated.class, terminated -> Behaviors.stopped())
+                .build();
     }
 
     private <T> Behavior<Command> onSpawnChild(SpawnChild<T> spawn) {
@@ -133,7 +143,7 @@ final class Guardian extends AbstractBehavior<Guardian.Command> {
     }
 
     private Behavior<Command> onNodeEvent(WrappedNodeEvent wrapped) {
-        watch.accept(wrapped.event());
+        eventListener.accept(wrapped.event());
         return this;
     }
 
@@ -145,7 +155,7 @@ final class Guardian extends AbstractBehavior<Guardian.Command> {
     private Behavior<Command> onChildFailed(ChildFailed failed) {
         for (Throwable cause = failed.cause(); cause != null; cause = cause.getCause()) {
             if (cause instanceof StoreNotOpenedException) {
-                notStarted.accept(failed.getRef(), String.valueOf(cause.getMessage()));
+                startFailureListener.accept(failed.getRef(), String.valueOf(cause.getMessage()));
                 return this;
             }
         }

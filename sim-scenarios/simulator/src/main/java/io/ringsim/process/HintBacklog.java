@@ -16,18 +16,22 @@ import java.util.function.Predicate;
  */
 final class HintBacklog {
     /** A coordinator, and the disk with its hints. */
-    private record Holder(RunningNode node, SizedDisk disk) {}
+    private record Holder(RunningNode node, SizedDisk disk) {
+        boolean hasLostHints() {
+            return !node.ownsTokens() || !disk.equals(node.sizedDisk());
+        }
+    }
 
     private final Map<Holder, Double> counts = new LinkedHashMap<>();
     private SizedData data = SizedData.NONE;
     private long secondsDown;
 
-    /** The writes and hints since the last flush. */
-    private double missed;
+    // The four counters below restart at each flush.
+    private double missedWrites;
 
-    private double stored;
-    private double delivered;
-    private double discarded;
+    private double storedHints;
+    private double deliveredHints;
+    private double discardedHints;
 
     private double count() {
         return counts.values().stream().mapToDouble(Double::doubleValue).sum();
@@ -44,8 +48,8 @@ final class HintBacklog {
     /** Stores hints for the writes that the replica misses in the coming seconds, as far as the hint window allows. */
     void miss(RunningNode coordinator, double perSecond, long seconds, Duration window) {
         double hints = perSecond * Math.max(0, Math.min(seconds, window.toSeconds() - secondsDown));
-        missed += perSecond * seconds;
-        stored += hints;
+        missedWrites += perSecond * seconds;
+        storedHints += hints;
         if (hints > 0) {
             counts.merge(new Holder(coordinator, coordinator.sizedDisk()), hints, Double::sum);
         }
@@ -58,7 +62,7 @@ final class HintBacklog {
     /** Delivers a share of the hints of the coordinators that reach the replica, and returns their number. */
     double deliver(double share, Predicate<NodeId> reachesReplica) {
         double hints = remove(share, holder -> reachesReplica.test(holder.node.id()));
-        delivered += hints;
+        deliveredHints += hints;
         return hints;
     }
 
@@ -73,8 +77,7 @@ final class HintBacklog {
         if (transferred > 0) {
             counts.merge(new Holder(successor, successor.sizedDisk()), transferred, Double::sum);
         }
-        discarded += remove(
-                1, holder -> !isReplica || !holder.node.ownsTokens() || !holder.disk.equals(holder.node.sizedDisk()));
+        discardedHints += remove(1, holder -> !isReplica || holder.hasLostHints());
     }
 
     private double remove(double share, Predicate<Holder> isSelected) {
@@ -91,17 +94,18 @@ final class HintBacklog {
 
     /** Takes the data that the replica has missed since the last flush, and returns the data that was delivered. */
     SizedData flush(SizedData missedData) {
-        data = data.plus(missedData.first(stored == 0 ? 0 : stored / missed));
-        take(discarded, delivered + count());
-        var arrived = take(delivered, count());
-        missed = 0;
-        stored = 0;
-        delivered = 0;
-        discarded = 0;
+        data = data.plus(missedData.first(storedHints == 0 ? 0 : storedHints / missedWrites));
+        takeData(discardedHints, deliveredHints + count());
+        var arrived = takeData(deliveredHints, count());
+        missedWrites = 0;
+        storedHints = 0;
+        deliveredHints = 0;
+        discardedHints = 0;
         return arrived;
     }
 
-    private SizedData take(double hints, double remaining) {
+    /** Removes and returns the part of the data that belongs to some hints, given the number of hints that remain. */
+    private SizedData takeData(double hints, double remaining) {
         var taken = hints == 0 ? SizedData.NONE : data.first(hints / (hints + remaining));
         data = data.minus(taken);
         return taken;

@@ -32,7 +32,7 @@ final class HostAddresses implements VirtualNetwork.Links, NetworkObserver {
     private record Direction(String from, String to) {}
 
     private static final Channel<Segment> CHANNEL = new Channel<>("tcp", Segment.class, Channel.Guarantee.RELIABLE);
-    private static final int HEADERS = 52; // IP and TCP headers, in bytes
+    private static final int HEADER_BYTES = 52; // IP and TCP headers, in bytes
     private static final long CLIENT_LATENCY_NANOS = 200_000;
 
     private final RunningRing ring;
@@ -71,13 +71,15 @@ final class HostAddresses implements VirtualNetwork.Links, NetworkObserver {
         return current.values().stream().limit(count).toList();
     }
 
+    /** Returns the route between two hosts, or null if one end is a client or both ends are the same host. */
     private @Nullable Route<Segment> route(String from, String to) {
         var sender = nodes.get(from);
         var receiver = nodes.get(to);
-        return sender == null || receiver == null || sender.equals(receiver)
-                ? null
-                : routes.computeIfAbsent(
-                        new Direction(from, to), any -> ring.network().route(sender, receiver, CHANNEL));
+        if (sender == null || receiver == null || sender.equals(receiver)) {
+            return null;
+        }
+        return routes.computeIfAbsent(
+                new Direction(from, to), any -> ring.network().route(sender, receiver, CHANNEL));
     }
 
     @Override
@@ -99,11 +101,13 @@ final class HostAddresses implements VirtualNetwork.Links, NetworkObserver {
 
     @Override
     public void reset(LinkSet links) {
-        nodes.forEach((one, first) -> nodes.forEach((other, second) -> {
-            if (one.compareTo(other) < 0 && links.contains(first, second)) {
-                ring.simulation().network().reset(one, other);
+        for (var one : nodes.entrySet()) {
+            for (var other : nodes.entrySet()) {
+                if (one.getKey().compareTo(other.getKey()) < 0 && links.contains(one.getValue(), other.getValue())) {
+                    ring.simulation().network().reset(one.getKey(), other.getKey());
+                }
             }
-        }));
+        }
     }
 
     @Override
@@ -112,7 +116,7 @@ final class HostAddresses implements VirtualNetwork.Links, NetworkObserver {
         if (route == null) {
             arrival.run();
         } else {
-            route.limit(receiver, new Segment(HEADERS + bytes), arrival);
+            route.limit(receiver, new Segment(HEADER_BYTES + bytes), arrival);
         }
     }
 
@@ -132,9 +136,9 @@ final class HostAddresses implements VirtualNetwork.Links, NetworkObserver {
         long now = ring.simulation().clock().nanos();
         long egress =
                 ring.node(requireNonNull(nodes.get(from))).settings().network().egress();
-        long sending = (long) ((HEADERS + bytes) * 1e9 / egress);
-        long sent = Math.max(now, sendingUntil.getOrDefault(from, now)) + sending;
-        sendingUntil.put(from, sent);
-        return sent - now + route.transit(new Segment(HEADERS + bytes));
+        long sendNanos = (long) ((HEADER_BYTES + bytes) * 1e9 / egress);
+        long sentAt = Math.max(now, sendingUntil.getOrDefault(from, now)) + sendNanos;
+        sendingUntil.put(from, sentAt);
+        return sentAt - now + route.transit(new Segment(HEADER_BYTES + bytes));
     }
 }

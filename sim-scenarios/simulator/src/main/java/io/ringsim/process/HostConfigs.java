@@ -12,6 +12,7 @@ import java.util.TreeMap;
 public final class HostConfigs {
     static final int CQL_PORT = 9042;
     static final int STREAM_PORT = 25521;
+    private static final int REMOTING_PORT = 25520;
 
     /** Akka logs by sending messages, so its log level would change a run. Its TCP writer would wait in zero virtual time. */
     static final Config SIMULATED =
@@ -37,7 +38,7 @@ public final class HostConfigs {
         var keys = new TreeMap<String, Object>();
         keys.put("name", "host");
         keys.put("listen-address", address);
-        keys.put("seeds", seeds.stream().map(seed -> seed + ":25520").toList());
+        keys.put("seeds", seeds.stream().map(seed -> seed + ":" + REMOTING_PORT).toList());
         keys.put("cql-port", CQL_PORT);
         keys.put("stream-port", STREAM_PORT);
         var host = ConfigFactory.parseMap(keys).atPath("ringsim.host");

@@ -8,40 +8,40 @@ import java.time.Duration;
  * grows with the {@link SteadyState}, so that virtual days cost few steps of the event loop. Not thread-safe.
  */
 final class IdleTick {
-    private static final long NANOS_MIN = Duration.ofMillis(100).toNanos();
+    private static final long INTERVAL_NANOS_MIN = Duration.ofMillis(100).toNanos();
 
     /** The load is sampled about 128 times in each doubling of a run's length, and a tick must not delay that much. */
     private static final int TICKS_PER_STEADY_STATE = 200;
 
     private final EventQueue events;
     private final SteadyState steadyState;
-    private long nanosMax = Duration.ofSeconds(30).toNanos();
-    private long nanos = NANOS_MIN;
+    private long intervalNanosMax = Duration.ofSeconds(30).toNanos();
+    private long intervalNanos = INTERVAL_NANOS_MIN;
     private EventQueue.Event tick;
 
     IdleTick(EventQueue events, SteadyState steadyState) {
         this.events = events;
         this.steadyState = steadyState;
-        this.tick = events.scheduleEvery(nanos, nanos, this::backOff);
-        steadyState.onEnd(() -> setInterval(NANOS_MIN));
+        this.tick = events.scheduleEvery(intervalNanos, intervalNanos, this::backOff);
+        steadyState.onEnd(() -> setInterval(INTERVAL_NANOS_MIN));
     }
 
     /** Keeps the interval from growing beyond a limit. */
     void limit(Duration limit) {
-        nanosMax = Math.min(nanosMax, limit.toNanos());
+        intervalNanosMax = Math.min(intervalNanosMax, limit.toNanos());
     }
 
     private void backOff() {
-        if (2 * nanos <= Math.min(nanosMax, steadyState.length().toNanos() / TICKS_PER_STEADY_STATE)) {
-            setInterval(2 * nanos);
+        if (2 * intervalNanos <= Math.min(intervalNanosMax, steadyState.length().toNanos() / TICKS_PER_STEADY_STATE)) {
+            setInterval(2 * intervalNanos);
         }
     }
 
     private void setInterval(long next) {
-        if (next != nanos) {
-            nanos = next;
+        if (next != intervalNanos) {
+            intervalNanos = next;
             tick.cancel();
-            tick = events.scheduleEvery(nanos, nanos, this::backOff);
+            tick = events.scheduleEvery(intervalNanos, intervalNanos, this::backOff);
         }
     }
 }

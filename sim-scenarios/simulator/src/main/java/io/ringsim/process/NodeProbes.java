@@ -27,17 +27,17 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** The access of checks and traces to the insides of the running nodes. */
+/** Gives checks and traces access to the states, stream sessions, probes and assertions of the running nodes. */
 public final class NodeProbes {
     /** The replies of the running nodes about the resources that they hold. */
     public record OpenResources(
             SortedMap<NodeId, Maintenance.OpenResources> ofStores, SortedMap<NodeId, Streamer.Sessions> ofStreamers) {}
 
     /** The two subsystems of a running node that are checked for resource leaks. */
-    private record Holders(ActorRef<LocalStore.Command> store, ActorRef<RangeStreamer.Command> streamer) {}
+    private record ResourceHolders(ActorRef<LocalStore.Command> store, ActorRef<RangeStreamer.Command> streamer) {}
 
     private final RunningRing ring;
-    private final SortedMap<NodeId, Holders> holders = new TreeMap<>();
+    private final SortedMap<NodeId, ResourceHolders> holders = new TreeMap<>();
 
     /** The state of each node whose process has loaded it. */
     final SortedMap<NodeId, Supplier<Node.State>> states = new TreeMap<>();
@@ -51,14 +51,14 @@ public final class NodeProbes {
     private Consumer<Assertion> onEvaluated = assertion -> {};
     private BiConsumer<AssertionFailedException, Optional<NodeId>> onFailed = (failure, node) -> {};
     private boolean hasAssertionFailed;
-    private Optional<Consumer<Duration>> inspection = Optional.empty();
+    private Optional<Consumer<Duration>> pendingInspection = Optional.empty();
+
+    /** The observers of all nodes' states, which receive the node whose state has changed. */
+    final List<Consumer<NodeId>> stateObservers = new ArrayList<>();
 
     NodeProbes(RunningRing ring) {
         this.ring = ring;
     }
-
-    /** The observers of all nodes' states, which receive the node whose state has changed. */
-    final List<Consumer<NodeId>> stateObservers = new ArrayList<>();
 
     void expose(NodeId node, ExposedState state) {
         states.put(node, state);
@@ -66,12 +66,11 @@ public final class NodeProbes {
     }
 
     ActorRef<RangeStreamer.Command> spawnStreamer(ActorContext<?> node, Streamer.Setup setup) {
-        var observed = setup.withMessages(
-                setup.messages().andThen(message -> messageObservers.forEach(observer -> observer.accept(message))));
-        var streamer = node.spawn(
-                Streamer.create(observed, step -> sessionObservers.forEach(observer -> observer.accept(step))),
-                "streamer");
-        holders.put(setup.self(), new Holders(setup.store(), streamer));
+        Consumer<SessionMessage> onMessage = message -> messageObservers.forEach(observer -> observer.accept(message));
+        Consumer<SessionStep> onStep = step -> sessionObservers.forEach(observer -> observer.accept(step));
+        var observedSetup = setup.withMessages(setup.messages().andThen(onMessage));
+        var streamer = node.spawn(Streamer.create(observedSetup, onStep), "streamer");
+        holders.put(setup.self(), new ResourceHolders(setup.store(), streamer));
         return streamer;
     }
 
@@ -162,7 +161,7 @@ public final class NodeProbes {
      * @param inspector receives the actual time; it must not send messages or advance the simulation
      */
     public void inspectAt(Optional<Duration> time, Consumer<Duration> inspector) {
-        inspection = Optional.of(inspector);
+        pendingInspection = Optional.of(inspector);
         if (time.isPresent()) {
             var at = time.get().compareTo(ring.now()) < 0 ? ring.now() : time.get();
             var onClock = ring.simulation().now().minus(ring.now()).plus(at);
@@ -171,8 +170,8 @@ public final class NodeProbes {
     }
 
     private void inspect(Duration at) {
-        var due = inspection;
-        inspection = Optional.empty();
+        var due = pendingInspection;
+        pendingInspection = Optional.empty();
         due.ifPresent(inspector -> inspector.accept(at));
     }
 

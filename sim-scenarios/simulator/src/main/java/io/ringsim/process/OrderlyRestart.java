@@ -35,21 +35,25 @@ final class OrderlyRestart {
 
     /** Returns why the node cannot be restarted now, or empty if it can. */
     static Optional<String> refusal(RunningNode node) {
-        return node.sharingProcess().stream()
-                .flatMap(otherNode ->
-                        otherNode.operation().filter(other -> otherNode.equals(node) || !other.isRestart()).stream())
-                .filter(other -> !other.isDone())
-                .findFirst()
-                .map(other -> other + " is still running")
-                .or(() -> node.ownsTokens() ? Optional.empty() : Optional.of(node + " is not a member of the ring"));
+        for (var processNode : node.sharingProcess()) {
+            // The other nodes of a host restart together with this one, so their restarts are no conflict.
+            var conflict = processNode
+                    .operation()
+                    .filter(other -> !other.isDone())
+                    .filter(other -> processNode.equals(node) || !other.isRestart());
+            if (conflict.isPresent()) {
+                return Optional.of(conflict.get() + " is still running");
+            }
+        }
+        return node.ownsTokens() ? Optional.empty() : Optional.of(node + " is not a member of the ring");
     }
 
     void begin() {
         node.openToClients(false);
         report("stops accepting clients");
         // On SIGTERM, StorageService#drain announces the shutdown as soon as it has closed the client servers.
-        boolean waits = ring.settings().operations().rules().has(Improvement.CLIENTS_LEAVE_BEFORE_DRAIN);
-        after(waits ? CLIENT_GRACE : Duration.ZERO, this::drain);
+        boolean waitsForClients = ring.settings().operations().rules().has(Improvement.CLIENTS_LEAVE_BEFORE_DRAIN);
+        scheduleStep(waitsForClients ? CLIENT_GRACE : Duration.ZERO, this::drain);
     }
 
     private void drain() {
@@ -58,20 +62,20 @@ final class OrderlyRestart {
             return;
         }
         ring.operationTracker()
-                .send(
-                        node,
-                        new Drain(node.id()),
-                        outcome -> after(Duration.ZERO, () -> {
-                            if (outcome instanceof Operation.Completed) {
-                                stop();
-                            } else if (node.mode() == Mode.DRAINED) { // only a restart makes it serve again
-                                report("the drain did not flush: " + outcome.reason());
-                                stop();
-                            } else {
-                                node.openToClients(true);
-                                fail("the drain did not complete: " + outcome.reason());
-                            }
-                        }));
+                .send(node, new Drain(node.id()), outcome -> scheduleStep(Duration.ZERO, () -> onDrainEnded(outcome)));
+    }
+
+    private void onDrainEnded(Operation.Outcome outcome) {
+        if (outcome instanceof Operation.Completed) {
+            stop();
+        } else if (node.mode() == Mode.DRAINED) {
+            // Only a restart makes a drained node serve again.
+            report("the drain did not flush: " + outcome.reason());
+            stop();
+        } else {
+            node.openToClients(true);
+            fail("the drain did not complete: " + outcome.reason());
+        }
     }
 
     private void stop() {
@@ -82,7 +86,7 @@ final class OrderlyRestart {
                     .interrupt(node, "was stopped for a restart of its host", other -> !other.isRestart());
         }
         int starts = node.starts();
-        after(downtime, () -> {
+        scheduleStep(downtime, () -> {
             if (node.starts() == starts) {
                 ring.spawn(node);
             }
@@ -97,7 +101,7 @@ final class OrderlyRestart {
         } else if (node.isUp()) {
             ring.operationTracker().end(operation, new Operation.Completed(List.of()));
         } else {
-            after(POLL_INTERVAL, this::awaitUp);
+            scheduleStep(POLL_INTERVAL, this::awaitUp);
         }
     }
 
@@ -111,7 +115,7 @@ final class OrderlyRestart {
     }
 
     /** Schedules the next step. A crash of the node ends the operation, and so cancels the step. */
-    private void after(Duration delay, Runnable next) {
+    private void scheduleStep(Duration delay, Runnable next) {
         ring.simulation().events().schedule(delay.toNanos(), () -> {
             if (!operation.isDone()) {
                 next.run();

@@ -66,7 +66,7 @@ final class PacedSteps {
 
         /** Removes the step without ending it. */
         void cancel() {
-            if (running.remove(this)) {
+            if (runningSteps.remove(this)) {
                 updateSoon();
             }
         }
@@ -78,28 +78,28 @@ final class PacedSteps {
     }
 
     private final Simulation simulation;
-    private final Supplier<List<List<Use>>> unpaced;
+    private final Supplier<List<List<Use>>> unpacedUses;
     private final FairShares shares = new FairShares(this::updateWithin);
-    private final List<Step> running = new ArrayList<>();
-    private EventQueue.@Nullable Event update;
-    private long updateAt = Long.MAX_VALUE;
+    private final List<Step> runningSteps = new ArrayList<>();
+    private EventQueue.@Nullable Event nextUpdate;
+    private long nextUpdateAt = Long.MAX_VALUE;
     private long updatedAt;
 
     /**
      * Creates the scheduler.
      *
-     * @param unpaced returns the resources of each stream that sends ordinary chunks
+     * @param unpacedUses returns the resources of each stream that sends ordinary chunks
      */
-    PacedSteps(Simulation simulation, Supplier<List<List<Use>>> unpaced) {
+    PacedSteps(Simulation simulation, Supplier<List<List<Use>>> unpacedUses) {
         this.simulation = simulation;
-        this.unpaced = unpaced;
+        this.unpacedUses = unpacedUses;
     }
 
     /** Starts a step, which is shortened if it would take longer than the given nanoseconds. */
     Step start(Transfer transfer, long length, long lengthMin, long nanosMax) {
-        advance();
+        advanceSteps();
         var step = new Step(transfer, length, lengthMin, now() + nanosMax);
-        running.add(step);
+        runningSteps.add(step);
         updateSoon();
         return step;
     }
@@ -116,38 +116,39 @@ final class PacedSteps {
 
     private void updateWithin(long delay) {
         long nanos = Math.max(1, delay);
-        if (nanos < updateAt - now()) {
+        if (nanos < nextUpdateAt - now()) {
             cancelUpdate();
-            updateAt = now() + nanos;
-            update = simulation.events().schedule(nanos, this::update);
+            nextUpdateAt = now() + nanos;
+            nextUpdate = simulation.events().schedule(nanos, this::update);
         }
     }
 
     private void cancelUpdate() {
-        if (update != null) {
-            update.cancel();
+        if (nextUpdate != null) {
+            nextUpdate.cancel();
         }
-        updateAt = Long.MAX_VALUE;
+        nextUpdateAt = Long.MAX_VALUE;
     }
 
     /** Ends the steps that are due, or else computes the rates and waits for the next end. */
     void update() {
-        if (updateAt == Long.MAX_VALUE) {
+        if (nextUpdateAt == Long.MAX_VALUE) {
             return; // no step is running, and all resources have been released
         }
         cancelUpdate();
-        advance();
-        var due = running.stream().filter(Step::isDue).toList();
+        advanceSteps();
+        var due = runningSteps.stream().filter(Step::isDue).toList();
         if (!due.isEmpty()) {
-            running.removeIf(Step::isDue);
+            runningSteps.removeIf(Step::isDue);
             due.forEach(step -> step.transfer.onEnd(step.length));
             updateSoon();
             return;
         }
-        var uses = running.stream().map(step -> step.transfer.uses()).toList();
-        var rates = shares.allocate(now(), uses, unpaced.get());
+
+        var uses = runningSteps.stream().map(step -> step.transfer.uses()).toList();
+        var rates = shares.allocate(now(), uses, unpacedUses.get());
         for (int i = 0; i < rates.length; i++) {
-            var step = running.get(i);
+            var step = runningSteps.get(i);
             step.transfer.onRate(step, rates[i]);
             step.rate = rates[i];
             step.endAfter((double) (step.deadline - now()));
@@ -155,9 +156,9 @@ final class PacedSteps {
         }
     }
 
-    private void advance() {
+    private void advanceSteps() {
         if (now() > updatedAt) {
-            running.forEach(step -> step.passed = step.passed());
+            runningSteps.forEach(step -> step.passed = step.passed());
             updatedAt = now();
         }
     }

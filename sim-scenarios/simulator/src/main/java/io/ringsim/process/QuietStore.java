@@ -35,8 +35,8 @@ final class QuietStore extends BehaviorInterceptor<Command, Command> {
 
     private final RunningRing ring;
     private final ActorContext<Command> context;
-    private final List<Runnable> checks = new ArrayList<>();
-    private @Nullable Command loadRequest;
+    private final List<Runnable> deferredChecks = new ArrayList<>();
+    private @Nullable Command deferredLoadRequest;
     private @Nullable Cancellable timer;
 
     QuietStore(RunningRing ring, ActorContext<Command> context) {
@@ -47,40 +47,46 @@ final class QuietStore extends BehaviorInterceptor<Command, Command> {
 
     /** Runs the action that schedules the next turn of a check, now or later. */
     void scheduleCheck(Runnable schedule) {
-        if (!skips(Shortcut.SKIP_STEADY_UPDATES)) {
+        if (!canSkip(Shortcut.SKIP_STEADY_UPDATES)) {
             schedule.run();
             return;
         }
-        checks.add(schedule);
+        deferredChecks.add(schedule);
         if (timer == null) {
             timer = context.scheduleOnce(CHECK_DELAY_MAX, context.getSelf(), Wake.INSTANCE);
         }
     }
 
     void onSteadyStateEnded() {
-        if (loadRequest != null || timer != null) {
+        if (deferredLoadRequest != null || timer != null) {
             context.getSelf().tell(Wake.INSTANCE);
         }
     }
 
     @Override
     public Behavior<Command> aroundReceive(
-            TypedActorContext<Command> same, Command command, ReceiveTarget<Command> store) {
+            TypedActorContext<Command> actorContext, Command command, ReceiveTarget<Command> store) {
         if (timer != null && !(command instanceof LocalStore.Read)) {
             timer.cancel();
             timer = null;
-            checks.forEach(Runnable::run);
-            checks.clear();
+            deferredChecks.forEach(Runnable::run);
+            deferredChecks.clear();
         }
+
         if (command != Wake.INSTANCE && !(command instanceof GetLoad)) {
             return store.apply(context, command);
         }
-        var request = command instanceof GetLoad ? command : loadRequest;
-        loadRequest = skips(Shortcut.SKIP_QUIET_GOSSIP) ? request : null;
-        return request == null || loadRequest != null ? Behaviors.same() : store.apply(context, request);
+
+        var loadRequest = command instanceof GetLoad ? command : deferredLoadRequest;
+        if (canSkip(Shortcut.SKIP_QUIET_GOSSIP)) {
+            deferredLoadRequest = loadRequest;
+            return Behaviors.same();
+        }
+        deferredLoadRequest = null;
+        return loadRequest == null ? Behaviors.same() : store.apply(context, loadRequest);
     }
 
-    private boolean skips(Shortcut shortcut) {
+    private boolean canSkip(Shortcut shortcut) {
         return ring.uses(shortcut) && ring.steadyState().hasLasted(STEADY_MIN);
     }
 }

@@ -85,8 +85,8 @@ final class RewriteSteps implements RewritePacer {
     /** Each thread uses one core, and all get the part of the throttle that the compaction of background writes leaves. */
     private double nanosPerByte(int threads, StorageSettings settings) {
         double limit = (double) NodeDisks.orUnlimited(settings.cleanupBytesPerSecond());
-        double left = Math.max(limit / 2, limit - ring.traffic().compactionRate(node.id()));
-        return Math.max(1e9 / left, cpuNanosPerByte() / threads);
+        double availableRate = Math.max(limit / 2, limit - ring.traffic().compactionRate(node.id()));
+        return Math.max(1e9 / availableRate, cpuNanosPerByte() / threads);
     }
 
     private double cpuNanosPerByte() {
@@ -99,9 +99,9 @@ final class RewriteSteps implements RewritePacer {
         double overlap = 0;
         double total = 0;
         for (var table : ring.design().tables()) {
-            double ofTable = node.sizedDisk().backlog(table.id()).overlap();
-            overlap = Math.max(overlap, ofTable);
-            total += ofTable;
+            double tableOverlap = node.sizedDisk().backlog(table.id()).overlap();
+            overlap = Math.max(overlap, tableOverlap);
+            total += tableOverlap;
         }
         if (ring.traffic().isActive() && total != totalOverlap) {
             // A flush of the traffic itself may be the caller.

@@ -44,10 +44,12 @@ final class RingOperations {
     /** Sends a request to a node. If the node has begun the requested join by itself, returns that attempt. */
     TrackedOperation start(RunningNode node, Request request) {
         boolean joins = request.kind().has(Effect.JOINS);
-        var last = node.operation().orElse(null);
-        if (joins && last != null && last.isAutomatic() && isCurrentJoin(node, last)) {
-            return last;
+        var automaticJoin =
+                node.operation().filter(TrackedOperation::isAutomatic).filter(attempt -> isCurrentJoin(node, attempt));
+        if (joins && automaticJoin.isPresent()) {
+            return automaticJoin.get();
         }
+
         if (joins && request.kind().has(Effect.STREAMS_GAINED_RANGES) && !node.hasBeenNormal()) {
             node.joining(request);
         }
@@ -84,18 +86,20 @@ final class RingOperations {
 
     /** Repeats an unfinished join, as StorageService#joinTokenRing does at every start. A host has its own retries. */
     void onStarted(RunningNode node) {
-        if (!ring.deployment().joinsAutomatically()
-                && ring.settings().operations().topologyProtocol() == TopologyProtocol.GOSSIP) {
-            node.unfinishedJoin().ifPresent(request -> {
-                var operation = trackAutomatic(node, request);
-                send(node, request, outcome -> onStartupJoinEnded(node, operation, outcome));
-            });
+        if (ring.deployment().joinsAutomatically()
+                || ring.settings().operations().topologyProtocol() != TopologyProtocol.GOSSIP) {
+            return;
         }
+        node.unfinishedJoin().ifPresent(request -> {
+            var operation = trackAutomatic(node, request);
+            send(node, request, outcome -> onStartupJoinEnded(node, operation, outcome));
+        });
     }
 
     private void onStartupJoinEnded(RunningNode node, TrackedOperation operation, Outcome outcome) {
         end(operation, outcome);
         if (outcome.cause() == Operation.Cause.RESUME_DISABLED) {
+            // Cassandra exits if it may not resume the join.
             var process = node.process();
             ring.simulation().events().schedule(0, () -> {
                 if (node.isRunning() && node.process().equals(process)) {
@@ -128,8 +132,8 @@ final class RingOperations {
     }
 
     private void track(RunningNode node, TrackedOperation operation) {
-        if (!operation.has(Effect.CONCURRENT)
-                && node.operation().filter(last -> !last.isDone()).isEmpty()) {
+        boolean isBusy = node.operation().filter(last -> !last.isDone()).isPresent();
+        if (!operation.has(Effect.CONCURRENT) && !isBusy) {
             node.operating(operation);
         }
         all.add(operation);

@@ -67,6 +67,7 @@ public final class RunningNode implements NodeInspector {
     /** The peers that the process marks up. */
     private NodeSet peersUp = NodeSet.EMPTY;
 
+    /** The last peer that {@link #hasObserver} found, which it tests first the next time. */
     private Optional<RunningNode> lastObserver = Optional.empty();
 
     private final RunningRing ring;
@@ -87,10 +88,13 @@ public final class RunningNode implements NodeInspector {
     private @Nullable ActorRef<Node.Command> process;
     private @Nullable QuietStore quietStore;
     private @Nullable TrackedOperation operation;
-    private @Nullable NodeId replaced;
+    private @Nullable NodeId replacedNode;
     private @Nullable Request unfinishedJoin;
     private Optional<Boolean> resetBootstrapProgress = Optional.empty();
-    private @Nullable Runnable pause;
+
+    /** The action that resumes the process; null unless the process is paused. */
+    private @Nullable Runnable resumeAction;
+
     private boolean startsAgain;
     private boolean isMember;
     private boolean hasJoined;
@@ -116,7 +120,6 @@ public final class RunningNode implements NodeInspector {
         this.cpu = cpu;
         this.ring = ring;
         this.id = id;
-
         this.location = location;
         this.tokens = List.copyOf(tokens);
         this.disk = disk;
@@ -193,7 +196,7 @@ public final class RunningNode implements NodeInspector {
         if (tokens.isEmpty() && unfinishedJoin != null) {
             return unfinishedJoin; // the node has yet to allocate its tokens
         }
-        return replaced == null ? new Bootstrap(id, location, tokens) : new Replace(id, replaced, location);
+        return replacedNode == null ? new Bootstrap(id, location, tokens) : new Replace(id, replacedNode, location);
     }
 
     /**
@@ -203,10 +206,10 @@ public final class RunningNode implements NodeInspector {
      */
     public TrackedOperation operate(Request request) {
         if (request instanceof Replace replace) {
-            replaced = replace.replaced();
-            ring.find(replaced).ifPresent(dead -> tokens = dead.tokens());
+            replacedNode = replace.replaced();
+            ring.find(replacedNode).ifPresent(dead -> tokens = dead.tokens());
         } else if (request instanceof Bootstrap) {
-            replaced = null;
+            replacedNode = null;
         }
         return ring.operationTracker().start(this, request);
     }
@@ -258,28 +261,28 @@ public final class RunningNode implements NodeInspector {
      */
     public void pause() {
         process();
-        if (pause != null) {
+        if (isPaused()) {
             throw new IllegalStateException(id + " is already paused");
         }
-        setPause(ring.pause(this));
+        setResumeAction(ring.pause(this));
     }
 
     @Override
     public boolean isPaused() {
-        return pause != null;
+        return resumeAction != null;
     }
 
     /** Resumes a paused node, and delivers the messages that were held back. Does nothing if the node is not paused. */
     public void resume() {
-        if (pause != null) {
-            pause.run();
-            setPause(null);
+        if (resumeAction != null) {
+            resumeAction.run();
+            setResumeAction(null);
         }
     }
 
-    private void setPause(@Nullable Runnable resume) {
+    private void setResumeAction(@Nullable Runnable resume) {
         for (var node : sharingProcess()) {
-            node.pause = resume;
+            node.resumeAction = resume;
             ring.onProcessChanged(node);
         }
     }
@@ -565,6 +568,7 @@ public final class RunningNode implements NodeInspector {
         return starts;
     }
 
+    /** Resets the state that belongs to one process, and returns the name of the new process's actor. */
     String nextProcessName() {
         starts++;
         startupLog = ring.hasHosts()
@@ -611,12 +615,18 @@ public final class RunningNode implements NodeInspector {
             pollGossip(SETTLE_WAIT, SETTLE_POLLS + 1);
         }
         mode = next;
-        hasJoined |= next == Mode.NORMAL;
-        unfinishedJoin = next == Mode.NORMAL ? null : unfinishedJoin;
-        hasBeenNormal |= next == Mode.NORMAL;
-        hasLostDisk &= next != Mode.NORMAL;
-        isMember = next == Mode.NORMAL || (isMember && !next.hasLeft());
-        isEvicted &= next != Mode.JOINING;
+        if (next == Mode.NORMAL) {
+            hasJoined = true;
+            hasBeenNormal = true;
+            isMember = true;
+            hasLostDisk = false;
+            unfinishedJoin = null;
+        } else if (next.hasLeft()) {
+            isMember = false;
+        }
+        if (next == Mode.JOINING) {
+            isEvicted = false;
+        }
         reportClientServer("accepts simulated clients");
     }
 
@@ -659,23 +669,26 @@ public final class RunningNode implements NodeInspector {
 
     @Override
     public boolean isUp() {
-        return acceptsClients() && !isPaused() && !anyObserver(peer -> !peer.peersUp.contains(id));
+        return acceptsClients() && !isPaused() && !hasObserver(peer -> !peer.peersUp.contains(id));
     }
 
     @Override
     public boolean isDown(Collection<NodeId> ignored) {
-        return !anyObserver(peer -> peer.peersUp.contains(id) && !ignored.contains(peer.id))
-                && (!isRunning() || anyObserver(peer -> !ignored.contains(peer.id)));
+        return !hasObserver(peer -> peer.peersUp.contains(id) && !ignored.contains(peer.id))
+                && (!isRunning() || hasObserver(peer -> !ignored.contains(peer.id)));
     }
 
     /** Tests the other running members. A step's condition asks after every turn, so the last match is tried first. */
-    private boolean anyObserver(Predicate<RunningNode> test) {
-        Predicate<RunningNode> matches = peer ->
-                !peer.id.equals(id) && peer.isServing() && peer.isPresent() && !peer.isPaused() && test.test(peer);
+    private boolean hasObserver(Predicate<RunningNode> test) {
+        Predicate<RunningNode> matches = peer -> !peer.id.equals(id) && peer.isActiveMember() && test.test(peer);
         lastObserver = lastObserver
                 .filter(matches)
                 .or(() -> ring.nodes().stream().filter(matches).findFirst());
         return lastObserver.isPresent();
+    }
+
+    private boolean isActiveMember() {
+        return isServing() && isPresent() && !isPaused();
     }
 
     @Override

@@ -81,6 +81,9 @@ public final class RunningRing implements RingInspector, AutoCloseable {
 
     private static final Duration INSTANT = Duration.ofNanos(1);
 
+    /** The number of elements in the path of a process's actor, such as {@code /user/n1-1}. */
+    private static final int PROCESS_PATH_DEPTH = 2;
+
     /** The delay before a process that has ended by itself is started again. */
     static final Duration RESTART_DELAY = Duration.ofSeconds(1);
 
@@ -114,15 +117,15 @@ public final class RunningRing implements RingInspector, AutoCloseable {
     private final IdleTick idleTick;
     private final long seed;
     private final Map<Latency, LatencySampler> requestTimes = new HashMap<>();
-    private BiFunction<NodeId, Location, RingSettings> overrides;
-    private Consumer<RunningNode> onEntered = node -> {};
+    private BiFunction<NodeId, Location, RingSettings> nodeSettingsSource;
+    private Consumer<RunningNode> onNodeAdded = node -> {};
     private Consumer<NodeInspector> workObserver = node -> {};
     private IntConsumer onMembersStarted = count -> {};
     private BiFunction<NodeId, Node.Command, Node.Command> commandTap = (node, command) -> command;
     private Set<Shortcut> shortcuts = EnumSet.of(Shortcut.LARGE_STEPS);
     private List<NodeId> nonVoters = List.of();
-    private int helpers;
-    private Duration began = Duration.ZERO;
+    private int helperCount;
+    private Duration timeZero = Duration.ZERO;
     private Optional<DiskObserver> diskObserver = Optional.empty();
 
     private RunningRing(
@@ -151,7 +154,7 @@ public final class RunningRing implements RingInspector, AutoCloseable {
         this.traffic = new BackgroundTraffic(this);
         steadyState.onEnd(traffic::onLoadChanged);
         steadyState.onEnd(() -> nodes.values().forEach(RunningNode::onSteadyStateEnded));
-        this.overrides = (node, location) -> settings;
+        this.nodeSettingsSource = (node, location) -> settings;
         this.idleTick = new IdleTick(simulation.events(), steadyState);
     }
 
@@ -235,7 +238,7 @@ public final class RunningRing implements RingInspector, AutoCloseable {
 
     /** Makes the current time the ring's time zero. */
     void resetTime() {
-        began = simulation.now();
+        timeZero = simulation.now();
     }
 
     @Override
@@ -258,7 +261,7 @@ public final class RunningRing implements RingInspector, AutoCloseable {
 
     /** Spawns an actor that belongs to no node. The caller can use it at once, even inside another actor. */
     public <T> ActorRef<T> spawnHelper(Behavior<T> behavior) {
-        return system.systemActorOf(behavior, "helper-" + ++helpers, Props.empty());
+        return system.systemActorOf(behavior, "helper-" + ++helperCount, Props.empty());
     }
 
     /** Returns an actor that passes its first message to a callback, and stops. */
@@ -294,6 +297,7 @@ public final class RunningRing implements RingInspector, AutoCloseable {
         return new NodeCpu.StreamCost(disks.shapeOf(table).rewriteCost(), pacer().threads(sender, receiver));
     }
 
+    /** Creates a node with the given disk and places it in the network, without starting its process. */
     RunningNode enter(NodeId id, Location location, List<Token> tokens, NodeDisk disk) {
         var nodeSettings = settingsOf(id, location);
         var cpu = new NodeCpu(
@@ -305,17 +309,18 @@ public final class RunningRing implements RingInspector, AutoCloseable {
         var node = new RunningNode(this, id, location, tokens, disk, cpu, nodeSettings);
         nodes.put(id, node);
         processes.put(id.value(), id); // the name of its actor on a host
+
         network.place(id, location);
         network.setBandwidth(
                 id, nodeSettings.network().egress(), nodeSettings.network().ingress());
-        onEntered.accept(node);
+        onNodeAdded.accept(node);
         return node;
     }
 
     @Override
     public Optional<NodeId> nodeOf(ActorPath actor) {
         var process = actor;
-        for (int depth = actor.elements().size(); depth > 2; depth--) {
+        for (int depth = actor.elements().size(); depth > PROCESS_PATH_DEPTH; depth--) {
             process = process.parent();
         }
         return Optional.ofNullable(processes.get(process.name()));
@@ -343,9 +348,12 @@ public final class RunningRing implements RingInspector, AutoCloseable {
 
     @Override
     public boolean isMemberWithEmptyDisk(NodeId id) {
-        return find(id).filter(node -> node.isRunning() && node.mode() == Mode.STARTING && node.ownsTokens())
-                        .isPresent()
-                && hasLostDisk(id);
+        var node = nodes.get(id);
+        return node != null && isStarting(node) && node.ownsTokens() && hasLostDisk(id);
+    }
+
+    private static boolean isStarting(RunningNode node) {
+        return node.isRunning() && node.mode() == Mode.STARTING;
     }
 
     @Override
@@ -382,8 +390,8 @@ public final class RunningRing implements RingInspector, AutoCloseable {
      * @param links sets the links of a node that has just been placed in the network
      */
     public void override(BiFunction<NodeId, Location, RingSettings> hardware, Consumer<RunningNode> links) {
-        overrides = hardware;
-        onEntered = links;
+        nodeSettingsSource = hardware;
+        onNodeAdded = links;
     }
 
     /** Replaces the shortcuts, of which only large steps are on by default. Call this before the ring starts. */
@@ -424,7 +432,7 @@ public final class RunningRing implements RingInspector, AutoCloseable {
     }
 
     private RingSettings settingsOf(NodeId node, Location location) {
-        return overrides.apply(node, location);
+        return nodeSettingsSource.apply(node, location);
     }
 
     @Override
@@ -471,12 +479,12 @@ public final class RunningRing implements RingInspector, AutoCloseable {
     /** Pauses the node's process and holds back its messages; returns the action that resumes it. */
     Runnable pause(RunningNode node) {
         endShortcuts();
-        var held = network.hold(LinkSet.around(
+        var heldMessages = network.hold(LinkSet.around(
                 node.sharingProcess().stream().map(RunningNode::id).toList()));
         var resume = deployment.pause(node);
         return () -> {
             resume.run();
-            held.release();
+            heldMessages.release();
         };
     }
 
@@ -574,10 +582,9 @@ public final class RunningRing implements RingInspector, AutoCloseable {
      * Waits for replies without advancing virtual time. Only a node that is still starting may fail to reply
      * immediately.
      */
-    void await(BooleanSupplier answered) {
-        simulation.runUntil(answered, INSTANT);
-        if (!answered.getAsBoolean()
-                && nodes().stream().noneMatch(node -> node.isRunning() && node.mode() == Mode.STARTING)) {
+    void await(BooleanSupplier hasReplies) {
+        simulation.runUntil(hasReplies, INSTANT);
+        if (!hasReplies.getAsBoolean() && nodes().stream().noneMatch(RunningRing::isStarting)) {
             throw new IllegalStateException(
                     "a node did not reply at " + Amounts.timestamp(now()) + " (seed " + seed + ")");
         }
@@ -592,12 +599,12 @@ public final class RunningRing implements RingInspector, AutoCloseable {
             if (!(streamed.event() instanceof RangeStreamer.Progress)) {
                 traffic.onLoadChanged();
             }
-        } else if (event instanceof Node.OperationProgressed moved) {
-            operations.trackIfAutomatic(moved);
-            if (moved.event() instanceof Checkpoint saved) {
-                node(moved.node()).setTokens(saved.tokens());
+        } else if (event instanceof Node.OperationProgressed progress) {
+            operations.trackIfAutomatic(progress);
+            if (progress.event() instanceof Checkpoint checkpoint) {
+                node(progress.node()).setTokens(checkpoint.tokens());
             }
-            node(moved.node()).operation().ifPresent(operation -> operation.onEvent(now(), moved.event()));
+            node(progress.node()).operation().ifPresent(operation -> operation.onEvent(now(), progress.event()));
         } else if (event instanceof Node.StreamedForPeer part) {
             operations.onStreamedForPeer(part);
         }
@@ -740,7 +747,7 @@ public final class RunningRing implements RingInspector, AutoCloseable {
 
     @Override
     public Duration now() {
-        return simulation.now().minus(began);
+        return simulation.now().minus(timeZero);
     }
 
     /** {@return the random seed of the simulation} */

@@ -15,8 +15,9 @@ public final class SetAsideHistory {
     private final List<Entry> entries = new ArrayList<>();
 
     void add(Duration time, Maintenance.SetAside command) {
-        command.ranges()
-                .forEach(setAside -> entries.add(new Entry(time, setAside.keyspace(), Coverage.of(setAside.ranges()))));
+        for (var setAside : command.ranges()) {
+            entries.add(new Entry(time, setAside.keyspace(), Coverage.of(setAside.ranges())));
+        }
     }
 
     /** Returns whether the store began to set the token aside at or after a time. */

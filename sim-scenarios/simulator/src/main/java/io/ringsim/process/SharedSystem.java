@@ -56,7 +56,7 @@ import java.util.stream.Collectors;
  * cluster layer. It creates and connects the subsystems of each node.
  */
 final class SharedSystem implements Deployment, Subsystems {
-    private static final Duration STARTING_MAX = Duration.ofMinutes(1);
+    private static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(1);
 
     private final RunningRing ring;
     private final RingSettings settings;
@@ -80,9 +80,9 @@ final class SharedSystem implements Deployment, Subsystems {
         this.network = ring.network();
         this.emptyView = RingView.empty(ring.design().partitioner());
         boolean isGossip = settings.membership() == MembershipKind.GOSSIP;
-        var configured =
+        var configuredSeeds =
                 isGossip ? settings.gossip().seeds() : settings.cluster().contactPoints();
-        this.seeds = configured.isEmpty() ? ring.design().seeds() : configured;
+        this.seeds = configuredSeeds.isEmpty() ? ring.design().seeds() : configuredSeeds;
         this.memberships = isGossip
                 ? Gossip.of(
                         ring.simulation(),
@@ -112,21 +112,14 @@ final class SharedSystem implements Deployment, Subsystems {
             disks.put(member.node(), disk);
             peers.add(design.endpoint(member, generation, disk.bytes()));
         }
+
         var knownPeers = List.copyOf(peers);
         memberships.preload(knownPeers);
         if (memberships instanceof Gossip gossip && ring.uses(Shortcut.SKIP_QUIET_GOSSIP)) {
             gossip.skipQuietRoundsAfter(SteadyState.isLongRun(ring.design()) ? Duration.ZERO : SteadyState.SHORT_RUN);
         }
-        var founders = design.members().stream()
-                .filter(member -> ring.mayVote(member.node()))
-                .map(member -> new Founding.Founder(
-                        member.node(), member.location(), member.node().value()))
-                .toList();
-        var first = design.members().get(0);
-        var metadata = SavedMetadata.founding(
-                new Founding("simulated", founders),
-                settingsOf(first.node(), first.location()).configuredSchema(),
-                knownPeers);
+
+        var metadata = foundingMetadata(knownPeers);
         for (var member : design.members()) {
             var node = ring.enter(
                     member.node(), member.location(), member.tokens(), requireNonNull(disks.get(member.node())));
@@ -136,9 +129,30 @@ final class SharedSystem implements Deployment, Subsystems {
             ring.start(node);
             ring.onMemberStarted();
         }
+        awaitNormalMode();
+    }
+
+    private SavedMetadata foundingMetadata(List<Endpoint> peers) {
+        var members = ring.design().members();
+        var founders = members.stream()
+                .filter(member -> ring.mayVote(member.node()))
+                .map(member -> new Founding.Founder(
+                        member.node(), member.location(), member.node().value()))
+                .toList();
+        var first = members.get(0);
+        return SavedMetadata.founding(
+                new Founding("simulated", founders),
+                settingsOf(first.node(), first.location()).configuredSchema(),
+                peers);
+    }
+
+    private void awaitNormalMode() {
         for (var node : ring.nodes()) {
-            if (node.mode() != Mode.NORMAL
-                    && !ring.simulation().runUntil(() -> node.mode() == Mode.NORMAL, STARTING_MAX)) {
+            if (node.mode() == Mode.NORMAL) {
+                continue;
+            }
+            boolean isNormal = ring.simulation().runUntil(() -> node.mode() == Mode.NORMAL, STARTUP_TIMEOUT);
+            if (!isNormal) {
                 throw new IllegalStateException("not every member came up (seed " + ring.seed() + ")");
             }
         }
@@ -174,7 +188,8 @@ final class SharedSystem implements Deployment, Subsystems {
     @Override
     public Optional<NodeId> nodeOf(ActorPath actor) {
         var node = nodesByActor.get(actor.name());
-        return node != null || actor.parent().equals(actor) ? Optional.ofNullable(node) : nodeOf(actor.parent());
+        boolean isRoot = actor.parent().equals(actor);
+        return node != null || isRoot ? Optional.ofNullable(node) : nodeOf(actor.parent());
     }
 
     /** An orderly shutdown needs no time, because the node has been drained. */
@@ -214,13 +229,15 @@ final class SharedSystem implements Deployment, Subsystems {
         var protocol = isGossip
                 ? "a round every " + Amounts.duration(settings.gossip().interval())
                 : "the cluster layer replaces gossip";
+        // A scenario turns auto_bootstrap off only for a single step, whose request is then a Join.
+        boolean autoBootstrap = true;
         return new Launch(
                 machine.startupLog(),
                 isGossip ? Optional.of(settings.gossip().clusterName()) : Optional.empty(),
                 machine.tokens(),
                 machine.tokenOrigin(),
                 seeds.contains(self),
-                true, // a scenario turns it off for a single step, whose request is then a Join
+                autoBootstrap,
                 "attached to the simulated network",
                 protocol + "; seeds " + seeds.stream().map(NodeId::value).collect(Collectors.joining(" ")),
                 steps -> steps.skipped(StartupLog.Step.GC_INSPECTOR, "a simulated node has no garbage collector"));

@@ -38,6 +38,7 @@ import io.ringsim.ring.Token;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.runtime.Simulation;
 import io.ringsim.spi.LocalStore;
+import io.ringsim.spi.Membership;
 import io.ringsim.spi.RangeStreamer;
 import io.ringsim.spi.StartupLog;
 import io.ringsim.storage.Storage;
@@ -52,7 +53,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * One whole host across its restarts, and its service manager: a process that ends by itself is started again, unless
@@ -79,16 +79,16 @@ public final class SimulatedHost implements HostDisks {
     private final SortedMap<NodeId, NodeId> replacements;
 
     /** The commands for each node that the process has not spawned yet. */
-    private final SortedMap<NodeId, List<Node.Command>> early = new TreeMap<>();
+    private final SortedMap<NodeId, List<Node.Command>> earlyCommands = new TreeMap<>();
 
     /** The subscriptions to each node, which outlast a restart that the ring has not requested. */
     private final SortedMap<NodeId, List<Node.Command>> watches = new TreeMap<>();
 
     /** The requests to join that wait for the outcome of an attempt. */
-    private final List<Node.Operate> joins = new ArrayList<>();
+    private final List<Node.Operate> pendingJoins = new ArrayList<>();
 
     /** The request for which the host is configured. */
-    private Optional<Request> join = Optional.empty();
+    private Optional<Request> joinRequest = Optional.empty();
 
     private final WrongDirectories wrongDirectories;
 
@@ -103,7 +103,7 @@ public final class SimulatedHost implements HostDisks {
     private Duration clockAhead = Duration.ZERO;
 
     /** Whether the process should run. A previous process may still be shutting down. */
-    private boolean isWanted;
+    private boolean shouldRun;
 
     private boolean isPaused;
 
@@ -140,7 +140,7 @@ public final class SimulatedHost implements HostDisks {
 
     /** Checks the directories of a running host as its next start would, with one of them empty, old or foreign. */
     void tryWrongDirectory() {
-        live().ifPresent(running -> wrongDirectories.attempt(running.settings));
+        liveProcess().ifPresent(running -> wrongDirectories.attempt(running.settings));
     }
 
     /** Returns the attempts to start on a wrong directory, oldest first. */
@@ -163,8 +163,8 @@ public final class SimulatedHost implements HostDisks {
         if (states.isEmpty()) {
             return Optional.of("it does not respond");
         }
-        var seen = LiveRing.source(states.get(0)).map(ring::node).flatMap(ring::peek);
-        return Readiness.notReadyReason(new LiveRing(ring.design().partitioner(), states.get(0), seen));
+        var nodeState = LiveRing.source(states.get(0)).map(ring::node).flatMap(ring::peek);
+        return Readiness.notReadyReason(new LiveRing(ring.design().partitioner(), states.get(0), nodeState));
     }
 
     /** Returns the identity of the ring that the host has stored. */
@@ -179,7 +179,7 @@ public final class SimulatedHost implements HostDisks {
 
     /** Starts the process soon, and returns the actor that passes commands to one of its nodes. */
     Behavior<Node.Command> start(RunningNode node) {
-        isWanted = true;
+        shouldRun = true;
         refusal = Optional.empty();
         node.openToClients(false);
         launchSoon();
@@ -192,100 +192,127 @@ public final class SimulatedHost implements HostDisks {
             if (command instanceof Node.Operate operate
                     && operate.request().kind().has(Effect.JOINS)
                     && !node.hasBeenNormal()) {
-                join(operate);
+                onJoinRequested(operate);
             } else {
-                actorOf(node.id())
-                        .ifPresentOrElse(
-                                actor -> actor.tell(command),
-                                () -> early.computeIfAbsent(node.id(), any -> new ArrayList<>())
-                                        .add(command));
+                forward(node.id(), command);
             }
             return Behaviors.same();
         });
     }
 
+    /** Sends a command to a node, or keeps it until the process has spawned the node. */
+    private void forward(NodeId node, Node.Command command) {
+        var actor = actorOf(node);
+        if (actor.isPresent()) {
+            actor.get().tell(command);
+        } else {
+            earlyCommands.computeIfAbsent(node, any -> new ArrayList<>()).add(command);
+        }
+    }
+
     /** An operator who changes the way in which a host joins must restart it. Once one node has begun, the others follow. */
-    private void join(Node.Operate operate) {
-        joins.add(operate);
-        join = Optional.of(operate.request());
-        if (nodes.stream().allMatch(node -> node.mode() == Mode.STARTING)
-                && live().filter(running -> !running.settings.equals(settings(running.settings)))
-                        .isPresent()) {
+    private void onJoinRequested(Node.Operate operate) {
+        pendingJoins.add(operate);
+        joinRequest = Optional.of(operate.request());
+        if (nodes.stream().allMatch(node -> node.mode() == Mode.STARTING) && hasOutdatedSettings()) {
             halt(Shutdown.KILL);
         }
         launchSoon();
     }
 
-    private HostSettings settings(HostSettings usual) {
+    private boolean hasOutdatedSettings() {
+        return liveProcess()
+                .filter(running -> !running.settings.equals(withJoinSettings(running.settings)))
+                .isPresent();
+    }
+
+    /** Returns the dead node that one of the host's nodes is to replace, or empty if the host does not replace any. */
+    private Optional<NodeId> nodeReplacedBy(NodeId node) {
+        if (joinRequest.isEmpty()) {
+            return Optional.empty();
+        }
+        var request = joinRequest.get();
+        return request.dead().map(dead -> dead.equals(request.node()) ? node : replacements.getOrDefault(node, dead));
+    }
+
+    /** Returns the settings with the tokens, the location and the way of joining that this host needs. */
+    private HostSettings withJoinSettings(HostSettings configured) {
         var tokens = new TreeMap<NodeId, List<Token>>();
         var replaced = new TreeMap<NodeId, NodeId>();
         for (var node : nodes) {
-            var dead = join.flatMap(request -> request.dead()
-                    .map(other ->
-                            other.equals(request.node()) ? node.id() : replacements.getOrDefault(node.id(), other)));
+            var dead = nodeReplacedBy(node.id());
             dead.ifPresent(other -> replaced.put(node.id(), other));
             tokens.put(node.id(), dead.isPresent() ? List.of() : node.tokens());
         }
+
+        boolean autoBootstrap = joinRequest.filter(Join.class::isInstance).isEmpty();
         return new HostSettings(
-                usual.ring(),
+                configured.ring(),
                 nodes.get(0).location(),
-                usual.locations(),
-                usual.directory(),
+                configured.locations(),
+                configured.directory(),
                 tokens,
                 new HostSettings.Joining(
-                        join.filter(Join.class::isInstance).isEmpty(),
-                        joining.seed() || usual.joining().seed(),
+                        autoBootstrap,
+                        joining.seed() || configured.joining().seed(),
                         joining.tokens(),
                         joining.allocateFor(),
-                        usual.joining().retry(),
+                        configured.joining().retry(),
                         replaced,
                         joining.initialHosts()),
-                usual.tuning(),
-                usual.channels(),
-                usual.warnings(),
-                usual.clients(),
-                usual.role());
+                configured.tuning(),
+                configured.channels(),
+                configured.warnings(),
+                configured.clients(),
+                configured.role());
     }
 
     private void launchSoon() {
-        simulation.events().schedule(LAUNCH_TIME.toNanos(), () -> {
-            if (isWanted && !isPaused && process.isEmpty() && (join.isPresent() || hosts.startsUnasked(nodes.get(0)))) {
-                if (hasServed) {
-                    address = hosts.relocate(nodes.get(0), random).orElse(address);
-                }
-                var next = new Incarnation(hosts.config(address));
-                refusal = WrongDirectories.refusal(next.settings, this);
-                if (refusal.isEmpty()) {
-                    process = Optional.of(next);
-                    next.start();
-                }
-            }
-        });
+        simulation.events().schedule(LAUNCH_TIME.toNanos(), this::launch);
+    }
+
+    private void launch() {
+        if (!shouldRun || isPaused || process.isPresent()) {
+            return;
+        }
+        if (joinRequest.isEmpty() && !hosts.startsUnasked(nodes.get(0))) {
+            return;
+        }
+
+        if (hasServed) {
+            address = hosts.relocate(nodes.get(0), random).orElse(address);
+        }
+        var incarnation = new Incarnation(hosts.config(address));
+        refusal = WrongDirectories.refusal(incarnation.settings, this);
+        if (refusal.isEmpty()) {
+            process = Optional.of(incarnation);
+            incarnation.start();
+        }
     }
 
     /** Returns whether the host has received SIGTERM, and its process has not ended yet. */
     boolean isShuttingDown() {
-        return process.isPresent() && live().isEmpty();
+        return process.isPresent() && liveProcess().isEmpty();
     }
 
     /** Returns the process, unless it is shutting down. */
-    private Optional<Incarnation> live() {
+    private Optional<Incarnation> liveProcess() {
         return process.filter(running -> !running.isStopping);
     }
 
     Optional<ActorRef<Node.Command>> actorOf(NodeId node) {
-        return live().map(running -> running.actors.get(node));
+        return liveProcess().map(running -> running.actors.get(node));
     }
 
     void stop(Shutdown shutdown) {
-        isWanted = false;
-        early.clear();
-        joins.clear();
+        shouldRun = false;
+        earlyCommands.clear();
+        pendingJoins.clear();
         if (shutdown != Shutdown.ORDERLY) {
             halt(shutdown);
             return;
         }
-        live().ifPresent(running -> {
+        liveProcess().ifPresent(running -> {
             running.isStopping = true;
             simulation.events().schedule(0, () -> running.system.ifPresent(ActorSystem::terminate));
         });
@@ -293,28 +320,30 @@ public final class SimulatedHost implements HostDisks {
 
     /** Ends the process at once, if there is one. */
     private void halt(Shutdown shutdown) {
-        process.ifPresent(running -> {
-            running.isStopping = true;
-            process = Optional.empty();
-            wrongDirectories.forgetBackup();
-            running.system
-                    .filter(simulation::isRunning)
-                    .ifPresent(shutdown == Shutdown.POWER_LOSS ? simulation::crash : simulation::kill);
-            ownDisk = shutdown == Shutdown.POWER_LOSS ? ownDisk.crash(random) : ownDisk.restart();
-            for (var node : nodes) {
-                ring.network().detach(node.id());
-                ring.releaseDisk(node, shutdown, shutdown == Shutdown.POWER_LOSS);
-                if (!node.isRunning()) {
-                    ring.onProcessChanged(node);
-                }
+        if (process.isEmpty()) {
+            return;
+        }
+        var incarnation = process.get();
+        incarnation.isStopping = true;
+        process = Optional.empty();
+        wrongDirectories.forgetBackup();
+
+        boolean isPowerLoss = shutdown == Shutdown.POWER_LOSS;
+        incarnation.system.filter(simulation::isRunning).ifPresent(isPowerLoss ? simulation::crash : simulation::kill);
+        ownDisk = isPowerLoss ? ownDisk.crash(random) : ownDisk.restart();
+        for (var node : nodes) {
+            ring.network().detach(node.id());
+            ring.releaseDisk(node, shutdown, isPowerLoss);
+            if (!node.isRunning()) {
+                ring.onProcessChanged(node);
             }
-        });
+        }
     }
 
     void erase() {
         halt(Shutdown.KILL);
         ownDisk = SimulatedDisk.empty();
-        join = Optional.empty();
+        joinRequest = Optional.empty();
     }
 
     Runnable pause() {
@@ -380,7 +409,7 @@ public final class SimulatedHost implements HostDisks {
         private boolean hasJustJoined;
 
         private Incarnation(HostConfig config) {
-            this.settings = settings(config.settings());
+            this.settings = withJoinSettings(config.settings());
             this.akka = config.akka();
         }
 
@@ -427,28 +456,37 @@ public final class SimulatedHost implements HostDisks {
             var node = ring.node(nodeSettings.node());
             return Behaviors.setup(context -> {
                 actors.put(node.id(), context.getSelf());
-                if (!early.containsKey(node.id())) {
+                if (!earlyCommands.containsKey(node.id())) {
                     node.resetTuning(); // a host can restart one of its nodes
                 }
                 if (!isStopping) {
-                    var waiting = Objects.requireNonNullElse(early.remove(node.id()), List.<Node.Command>of());
-                    Stream.concat(
-                                    waiting.stream(),
-                                    watches.getOrDefault(node.id(), List.of()).stream()
-                                            .filter(watch -> !waiting.contains(watch)))
-                            .forEach(context.getSelf()::tell);
+                    deliverEarlyCommands(node.id(), context.getSelf());
                 }
                 var observed = MembershipObserver.intercept(
-                        Node.create(nodeSettings, hosts.decorated(subsystems), watcher), event -> {
-                            if (!isStopping) {
-                                ring.onMembershipEvent(node, event);
-                            }
-                        });
+                        Node.create(nodeSettings, hosts.decorated(subsystems), watcher),
+                        event -> onMembershipEvent(node, event));
                 return Behaviors.transformMessages(
                         Node.Command.class,
                         observed,
                         commands -> commands.matchAny(command -> ring.tapped(node.id(), command)));
             });
+        }
+
+        /** Sends a new node actor the commands that have waited for it, and then the subscriptions to its predecessor. */
+        private void deliverEarlyCommands(NodeId node, ActorRef<Node.Command> actor) {
+            var commands = Objects.requireNonNullElse(earlyCommands.remove(node), List.<Node.Command>of());
+            commands.forEach(actor::tell);
+            for (var watch : watches.getOrDefault(node, List.of())) {
+                if (!commands.contains(watch)) {
+                    actor.tell(watch);
+                }
+            }
+        }
+
+        private void onMembershipEvent(RunningNode node, Membership.Event event) {
+            if (!isStopping) {
+                ring.onMembershipEvent(node, event);
+            }
         }
 
         @Override
@@ -498,10 +536,10 @@ public final class SimulatedHost implements HostDisks {
             boolean isTooEarly = hasJustJoined && outcome instanceof Operation.Refused;
             hasJustJoined = outcome instanceof Operation.Completed;
             if (!isStopping && !isTooEarly) {
-                var answered = joins.stream()
+                var answered = pendingJoins.stream()
                         .filter(waiting -> waiting.request().node().equals(node))
                         .toList();
-                joins.removeAll(answered);
+                pendingJoins.removeAll(answered);
                 answered.forEach(waiting -> waiting.replyTo().tell(outcome));
                 ring.operationTracker().onJoinAttempted(ring.node(node), outcome);
             }
@@ -514,14 +552,12 @@ public final class SimulatedHost implements HostDisks {
                 if (isStopping) {
                     return;
                 }
-                problem.ifPresentOrElse(
-                        reason -> ring.restartLater(
-                                ring.node(node),
-                                Shutdown.KILL,
-                                "could not start: " + reason,
-                                RunningRing.START_RETRY_DELAY),
-                        () -> ring.restartLater(
-                                ring.node(node), Shutdown.ORDERLY, "had to restart", RunningRing.RESTART_DELAY));
+                if (problem.isPresent()) {
+                    String reason = "could not start: " + problem.get();
+                    ring.restartLater(ring.node(node), Shutdown.KILL, reason, RunningRing.START_RETRY_DELAY);
+                } else {
+                    ring.restartLater(ring.node(node), Shutdown.ORDERLY, "had to restart", RunningRing.RESTART_DELAY);
+                }
             });
         }
 

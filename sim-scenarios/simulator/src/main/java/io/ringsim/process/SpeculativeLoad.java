@@ -17,7 +17,7 @@ import java.util.TreeMap;
  */
 final class SpeculativeLoad {
     /** The share of late reads from which the replicas must recover. It is fitted to runs with real reads. */
-    private static final double BURST = 0.15;
+    private static final double BURST_SHARE = 0.15;
 
     /** Fewer retries, such as the usual 1 % of {@code 99p}, are left out. */
     private static final double SHARE_MIN = 0.03;
@@ -41,8 +41,10 @@ final class SpeculativeLoad {
             double utilization,
             double retryUtilization) {
         private double meanLatency(double share) {
-            double busy = utilization + share * retryUtilization;
-            return busy < 1 ? idleNanos + costNanos * busy / (1 - busy) : Double.POSITIVE_INFINITY;
+            double totalUtilization = utilization + share * retryUtilization;
+            return totalUtilization < 1
+                    ? idleNanos + costNanos * totalUtilization / (1 - totalUtilization)
+                    : Double.POSITIVE_INFINITY;
         }
     }
 
@@ -56,11 +58,13 @@ final class SpeculativeLoad {
         if (delay.compareTo(timeout) >= 0) {
             return byNode;
         }
+
         var shares = new double[replicas.size()];
-        Arrays.fill(shares, BURST);
+        Arrays.fill(shares, BURST_SHARE);
         for (int i = 0; i < ITERATIONS; i++) {
             retryLateReads(replicas, delay.toNanos(), shares);
         }
+
         for (int i = 0; i < shares.length; i++) {
             if (shares[i] >= SHARE_MIN) {
                 byNode.put(replicas.get(i).node, Math.round(100 * shares[i]) / 100.0);
@@ -83,13 +87,16 @@ final class SpeculativeLoad {
 
     /** Replaces the share of each replica with that of the late reads on the other replicas. */
     private static void retryLateReads(List<Replica> replicas, long delay, double[] shares) {
-        var late = new double[shares.length];
-        Arrays.setAll(
-                late,
-                i -> replicas.get(i).reads
-                        * StrictMath.exp(-delay / replicas.get(i).meanLatency(shares[i])));
-        double allLate = Arrays.stream(late).sum();
+        var lateReads = new double[shares.length];
+        for (int i = 0; i < shares.length; i++) {
+            var replica = replicas.get(i);
+            lateReads[i] = replica.reads * StrictMath.exp(-delay / replica.meanLatency(shares[i]));
+        }
+
+        double allLateReads = Arrays.stream(lateReads).sum();
         double allReads = replicas.stream().mapToDouble(Replica::reads).sum();
-        Arrays.setAll(shares, i -> (allLate - late[i]) / Math.max(Double.MIN_NORMAL, allReads - replicas.get(i).reads));
+        Arrays.setAll(
+                shares,
+                i -> (allLateReads - lateReads[i]) / Math.max(Double.MIN_NORMAL, allReads - replicas.get(i).reads));
     }
 }

@@ -20,7 +20,7 @@ public final class SteadyState {
     private static final long SHORT_RUN_BYTES = 16L << 30;
 
     private final Supplier<Duration> clock;
-    private final List<Runnable> listeners = new ArrayList<>();
+    private final List<Runnable> endListeners = new ArrayList<>();
     private final List<Runnable> changeListeners = new ArrayList<>();
     private Duration changedAt = Duration.ZERO;
 
@@ -54,13 +54,13 @@ public final class SteadyState {
         changedAt = clock.get();
         changeListeners.forEach(Runnable::run);
         if (wasSteady) {
-            listeners.forEach(Runnable::run);
+            endListeners.forEach(Runnable::run);
         }
     }
 
     /** Adds a listener for the end of each steady state. It must not run the simulation. */
     public void onEnd(Runnable listener) {
-        listeners.add(listener);
+        endListeners.add(listener);
     }
 
     /** Adds a listener for every change, also outside a steady state. It must not run the simulation. */

@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -29,74 +28,80 @@ public final class StreamLedger {
     private final List<Entry> entries = new ArrayList<>();
 
     /** The sessions that are prepared and have not ended, for each node. A plan can have several with one peer. */
-    private final SortedMap<NodeId, List<String>> open = new TreeMap<>();
+    private final SortedMap<NodeId, List<String>> openSessions = new TreeMap<>();
 
     /** The sessions that one end never reported, because its process stopped first. */
-    private final SortedSet<String> interrupted = new TreeSet<>();
+    private final SortedSet<String> interruptedSessions = new TreeSet<>();
 
     /** The last plan that moves data to a node, or from it, no matter which node began it. */
     private record LastPlan(String plan, long bytes, StreamTotals progress) {}
 
-    private final SortedMap<NodeId, LastPlan> incoming = new TreeMap<>();
-    private final SortedMap<NodeId, LastPlan> outgoing = new TreeMap<>();
+    private final SortedMap<NodeId, LastPlan> incomingPlans = new TreeMap<>();
+    private final SortedMap<NodeId, LastPlan> outgoingPlans = new TreeMap<>();
 
-    private Duration lastCompleted = Duration.ZERO;
+    private Duration lastCompletedAt = Duration.ZERO;
 
     void processEnded(NodeId node) {
-        incoming.remove(node);
-        outgoing.remove(node);
-        interrupted.addAll(openAt(node));
-        open.remove(node);
+        incomingPlans.remove(node);
+        outgoingPlans.remove(node);
+        interruptedSessions.addAll(openAt(node));
+        openSessions.remove(node);
     }
 
     /** Notes a session of a host that is draining, whose events the run no longer receives. */
     void preparedWhileStopping(NodeId node, RangeStreamer.Prepared prepared) {
-        interrupted.add(session(prepared.plan(), node, prepared.peer()));
+        interruptedSessions.add(sessionName(prepared.plan(), node, prepared.peer()));
     }
 
     private List<String> openAt(NodeId node) {
-        return open.computeIfAbsent(node, any -> new ArrayList<>());
+        return openSessions.computeIfAbsent(node, any -> new ArrayList<>());
     }
 
-    private static String session(String plan, NodeId node, NodeId peer) {
+    private static String sessionName(String plan, NodeId node, NodeId peer) {
         return plan + " between " + (node.compareTo(peer) < 0 ? node + " and " + peer : peer + " and " + node);
     }
 
     void add(Duration now, Node.Streamed streamed) {
         var node = streamed.node();
-        track(incoming, RangeStreamer.Prepared::bytesToReceive, now, streamed);
-        track(outgoing, RangeStreamer.Prepared::bytesToSend, now, streamed);
+        updateLastPlan(incomingPlans, RangeStreamer.Prepared::bytesToReceive, now, streamed);
+        updateLastPlan(outgoingPlans, RangeStreamer.Prepared::bytesToSend, now, streamed);
         if (streamed.event() instanceof RangeStreamer.Prepared prepared) {
-            openAt(node).add(session(prepared.plan(), node, prepared.peer()));
+            openAt(node).add(sessionName(prepared.plan(), node, prepared.peer()));
         } else if (streamed.event() instanceof SessionEnded ended) {
-            openAt(node).remove(session(ended.plan(), node, ended.result().peer()));
+            openAt(node).remove(sessionName(ended.plan(), node, ended.result().peer()));
             entries.add(new Entry(ended.plan(), streamed.node(), ended.result()));
             if (ended.result().completed()) {
-                lastCompleted = now;
+                lastCompletedAt = now;
             }
         }
     }
 
-    private static void track(
+    private static void updateLastPlan(
             SortedMap<NodeId, LastPlan> plans,
             ToLongFunction<RangeStreamer.Prepared> bytes,
             Duration now,
             Node.Streamed streamed) {
         var event = streamed.event();
-        var currentPlan = Optional.ofNullable(plans.get(streamed.node()))
-                .filter(last -> last.plan().equals(event.plan()));
-        if (event instanceof RangeStreamer.Prepared prepared && bytes.applyAsLong(prepared) > 0) {
-            var last = currentPlan.orElseGet(() -> new LastPlan(event.plan(), 0, new StreamTotals()));
-            currentPlan =
-                    Optional.of(new LastPlan(last.plan(), last.bytes() + bytes.applyAsLong(prepared), last.progress()));
-            plans.put(streamed.node(), currentPlan.get());
+        var plan = plans.get(streamed.node());
+        if (plan != null && !plan.plan().equals(event.plan())) {
+            plan = null;
         }
-        currentPlan.ifPresent(plan -> plan.progress().add(now, event));
+
+        long addedBytes = event instanceof RangeStreamer.Prepared prepared ? bytes.applyAsLong(prepared) : 0;
+        if (addedBytes > 0) {
+            plan = plan == null
+                    ? new LastPlan(event.plan(), addedBytes, new StreamTotals())
+                    : new LastPlan(plan.plan(), plan.bytes() + addedBytes, plan.progress());
+            plans.put(streamed.node(), plan);
+        }
+        if (plan != null) {
+            plan.progress().add(now, event);
+        }
     }
 
     /** Returns the bytes that a node has yet to receive for a fraction of its last incoming plan; infinite without a plan. */
     public double untilReceived(NodeId node, double fraction) {
-        var plan = incoming.get(node);
+        var plan = incomingPlans.get(node);
         return plan == null
                 ? Double.POSITIVE_INFINITY
                 : fraction * plan.bytes() - plan.progress().received();
@@ -104,7 +109,7 @@ public final class StreamLedger {
 
     /** Returns the bytes that a node has yet to send for a fraction of its last outgoing plan; infinite without a plan. */
     public double untilSent(NodeId node, double fraction) {
-        var plan = outgoing.get(node);
+        var plan = outgoingPlans.get(node);
         return plan == null
                 ? Double.POSITIVE_INFINITY
                 : fraction * plan.bytes()
@@ -116,7 +121,7 @@ public final class StreamLedger {
      * session does not count, because it may be retried and fail for ever.
      */
     public Duration lastActive(Duration now) {
-        return open.values().stream().allMatch(Collection::isEmpty) ? lastCompleted : now;
+        return openSessions.values().stream().allMatch(Collection::isEmpty) ? lastCompletedAt : now;
     }
 
     public List<Entry> entries() {
@@ -140,13 +145,15 @@ public final class StreamLedger {
         var ends = new TreeMap<String, List<Entry>>();
         for (var entry : entries) {
             ends.computeIfAbsent(
-                            session(entry.plan(), entry.node(), entry.result().peer()), any -> new ArrayList<>())
+                            sessionName(
+                                    entry.plan(), entry.node(), entry.result().peer()),
+                            any -> new ArrayList<>())
                     .add(entry);
         }
-        ends.keySet().removeAll(interrupted);
+        ends.keySet().removeAll(interruptedSessions);
         ends.values()
-                .removeIf(
-                        both -> !both.stream().allMatch(entry -> entry.result().completed()));
+                .removeIf(reports ->
+                        !reports.stream().allMatch(entry -> entry.result().completed()));
         return ends;
     }
 }

@@ -53,10 +53,10 @@ final class StreamPacer implements Pacer {
     private static final double RETRANSMISSION_MAX = 0.01;
 
     /** A step ends when its rate changes by this factor, so that charts of the progress show the change. */
-    private static final double RATE_CHANGE = 2;
+    private static final double RATE_CHANGE_FACTOR = 2;
 
     /** A smaller difference between the rates of the two ends is a rounding error. */
-    private static final double FASTER = 1.001;
+    private static final double RATE_TOLERANCE_FACTOR = 1.001;
 
     /** The time within which all sessions of a plan are prepared in one datacenter. */
     private static final long HANDSHAKE_NANOS = 20_000_000;
@@ -78,7 +78,7 @@ final class StreamPacer implements Pacer {
         /** The callback of the running step, until it has been called. */
         private @Nullable LongConsumer onReady;
 
-        private EventQueue.@Nullable Event ready;
+        private EventQueue.@Nullable Event readyEvent;
         private boolean sendsOrdinaryChunks;
         private int ordinaryChunksLeft;
 
@@ -88,7 +88,7 @@ final class StreamPacer implements Pacer {
         private double rate;
 
         /** The bytes of the step that the sender could have sent by {@link #offeredAt}, and its own rate since then. */
-        private double offered;
+        private double offeredBytes;
 
         private long offeredAt;
         private double ownRate;
@@ -103,17 +103,19 @@ final class StreamPacer implements Pacer {
         boolean pace(Rest next, LongConsumer callback) {
             stop();
             rest = next;
-            boolean isPaced = next.streamBytes() >= PacedSteps.TRANSFER_BYTES_MIN
+            boolean isEligible = next.streamBytes() >= PacedSteps.TRANSFER_BYTES_MIN
                     && ring.uses(Shortcut.LARGE_STEPS)
-                    && isSizeOnly(next.file().table())
-                    && --ordinaryChunksLeft < 0
-                    && receivers.containsKey(flow)
-                    && delays().isPresent();
+                    && isSizeOnly(next.file().table());
+            if (isEligible) {
+                ordinaryChunksLeft--;
+            }
+            boolean isPaced = isEligible && ordinaryChunksLeft < 0 && hasClearLinkToReceiver();
+
             boolean wasOrdinary = sendsOrdinaryChunks;
             sendsOrdinaryChunks = !isPaced && next.bytes() > next.chunkBytes();
             if (isPaced) {
                 onReady = callback;
-                offered = 0;
+                offeredBytes = 0;
                 ownRate = 0;
                 // Faults of a disk and the check of its free space act on the first chunk of a file.
                 long length = Math.min(next.bytes(), isSteady && !next.isFirst() ? stepBytes() : next.chunkBytes());
@@ -137,6 +139,16 @@ final class StreamPacer implements Pacer {
             int count = Math.max(1, Math.min(STEPS, STEPS_OF_ALL / senders.size()));
             long planned = Math.max(STEP_BYTES_MIN, rest.streamBytes() / count);
             return Math.max(rest.chunkBytes(), Math.min(planned, free / (4L * senders.size())));
+        }
+
+        private boolean hasClearLinkToReceiver() {
+            return receivers.containsKey(flow) && delays().isPresent();
+        }
+
+        /** Returns whether round trips and retransmissions allow a rate. The receiver grants half a window at a time. */
+        private boolean canSustain(double bytesPerNano, SimulatedNetwork.Delays delays) {
+            return bytesPerNano * delays.roundTrip() <= windowBytes / 2.0
+                    && bytesPerNano * delays.retransmission() <= RETRANSMISSION_MAX * rest.chunkBytes();
         }
 
         private Optional<SimulatedNetwork.Delays> delays() {
@@ -179,15 +191,15 @@ final class StreamPacer implements Pacer {
 
         @Override
         public void onRate(PacedSteps.Step running, double next) {
-            // The receiver grants credit for half a window at a time.
-            boolean waitsForLink = delays().filter(delays -> next * delays.roundTrip() <= windowBytes / 2.0
-                            && next * delays.retransmission() <= RETRANSMISSION_MAX * rest.chunkBytes())
-                    .isEmpty();
+            boolean waitsForLink =
+                    delays().filter(delays -> canSustain(next, delays)).isEmpty();
             ordinaryChunksLeft = waitsForLink ? CHUNKS_PER_TEST : Math.min(ordinaryChunksLeft, CHUNKS_AFTER_FAULT);
-            if (waitsForLink || next > rate * RATE_CHANGE || next < rate / RATE_CHANGE) {
+            boolean hasRateJumped = next > rate * RATE_CHANGE_FACTOR || next < rate / RATE_CHANGE_FACTOR;
+            if (waitsForLink || hasRateJumped) {
                 running.endAfter(0);
             }
-            if (Math.max(next, rate) > FASTER * Math.min(next, rate)) {
+
+            if (Math.max(next, rate) > RATE_TOLERANCE_FACTOR * Math.min(next, rate)) {
                 ring.beforeWork(sender);
                 ring.beforeWork(receiver);
             }
@@ -200,15 +212,15 @@ final class StreamPacer implements Pacer {
         /** Makes the sender ready before the end of the step, if its own resources are faster than the receiver's. */
         private void scheduleReady(PacedSteps.Step running) {
             cancelReady();
-            offered += ownRate * (now() - offeredAt);
+            offeredBytes += ownRate * (now() - offeredAt);
             offeredAt = now();
             ownRate = Math.min(rate + steps.spareRate(ownUses()), 1 / sendingNanosPerByte());
-            if (ownRate > FASTER * rate) {
+            if (ownRate > RATE_TOLERANCE_FACTOR * rate) {
                 // The step's deadline will shorten it to what passes at this rate.
                 double length = Math.min((double) running.length(), Math.max(rest.chunkBytes(), rate * stepNanosMax));
-                ready = ring.simulation()
+                readyEvent = ring.simulation()
                         .events()
-                        .schedule((long) ((length - offered) / ownRate), () -> becomeReady(running.length()));
+                        .schedule((long) ((length - offeredBytes) / ownRate), () -> becomeReady(running.length()));
             }
         }
 
@@ -221,8 +233,8 @@ final class StreamPacer implements Pacer {
         }
 
         private void cancelReady() {
-            if (ready != null) {
-                ready.cancel();
+            if (readyEvent != null) {
+                readyEvent.cancel();
             }
         }
 
@@ -283,15 +295,16 @@ final class StreamPacer implements Pacer {
     @Override
     public void onFileQueued(Flow flow, StreamableFile file) {
         if (ring.settings().streaming().protocol() == StreamProtocol.V4_1) {
-            int cores = ring.node(flow.from()).settings().costs().cores();
-            permits.computeIfAbsent(
-                            flow.from(),
-                            any -> new FilePermits(
-                                    cores,
-                                    this::canUseWholeThrottle,
-                                    task -> ring.simulation().events().schedule(HANDSHAKE_NANOS, task)))
+            permits.computeIfAbsent(flow.from(), this::newPermits)
                     .onQueued(flow, file.bytes() * receiverNanosPerByte(flow, file));
         }
+    }
+
+    private FilePermits newPermits(NodeId sender) {
+        return new FilePermits(
+                ring.node(sender).settings().costs().cores(),
+                this::canUseWholeThrottle,
+                task -> ring.simulation().events().schedule(HANDSHAKE_NANOS, task));
     }
 
     private double receiverNanosPerByte(Flow flow, StreamableFile file) {

@@ -29,29 +29,34 @@ public final class StreamTotals {
 
     /** The sessions of one plan with one peer. Progress events do not identify the individual session. */
     private static final class Sessions {
-        private final SortedMap<String, Long> files = new TreeMap<>();
+        private final SortedMap<String, Long> bytesByFile = new TreeMap<>();
         private long total;
-        private long toSend;
-        private long inFiles;
-        private long inEnded;
-        private long receivedInFiles;
-        private long receivedInEnded;
-        private int open;
+        private long bytesToSend;
+
+        /** The bytes that progress events have reported, in both directions. */
+        private long fileBytes;
+
+        /** The bytes that the results of ended sessions have reported, in both directions. */
+        private long endedSessionBytes;
+
+        private long receivedFileBytes;
+        private long receivedEndedSessionBytes;
+        private int openCount;
         private final String peer;
 
         Sessions(String peer) {
             this.peer = peer;
         }
 
-        void moved(Progress file) {
-            var before = files.put(file.direction() + file.file(), file.bytes());
-            long addedBytes = file.bytes() - (before == null ? 0 : before);
-            inFiles += addedBytes;
-            receivedInFiles += file.direction() == RangeStreamer.Direction.RECEIVED ? addedBytes : 0;
+        void addProgress(Progress file) {
+            var previousBytes = bytesByFile.put(file.direction() + file.file(), file.bytes());
+            long addedBytes = file.bytes() - (previousBytes == null ? 0 : previousBytes);
+            fileBytes += addedBytes;
+            receivedFileBytes += file.direction() == RangeStreamer.Direction.RECEIVED ? addedBytes : 0;
         }
 
         long received() {
-            return open > 0 && inFiles > inEnded ? receivedInFiles : receivedInEnded;
+            return openCount > 0 && fileBytes > endedSessionBytes ? receivedFileBytes : receivedEndedSessionBytes;
         }
 
         /**
@@ -59,7 +64,7 @@ public final class StreamTotals {
          * are a lower bound.
          */
         long bytes() {
-            return open > 0 ? Math.max(inFiles, inEnded) : inEnded;
+            return openCount > 0 ? Math.max(fileBytes, endedSessionBytes) : endedSessionBytes;
         }
     }
 
@@ -68,23 +73,24 @@ public final class StreamTotals {
             began = now;
         }
         if (event instanceof Prepared prepared) {
-            var session = with(event, prepared.peer().value());
+            var session = sessionsWith(event, prepared.peer().value());
             session.total += prepared.bytesToReceive() + prepared.bytesToSend();
-            session.toSend += prepared.bytesToSend();
-            session.open++;
+            session.bytesToSend += prepared.bytesToSend();
+            session.openCount++;
         } else if (event instanceof Progress progress) {
-            with(event, progress.peer().value()).moved(progress);
+            sessionsWith(event, progress.peer().value()).addProgress(progress);
         } else if (event instanceof SessionEnded ended) {
-            var session = with(event, ended.result().peer().value());
-            session.inEnded += ended.result().bytesSent() + ended.result().bytesReceived();
-            session.receivedInEnded += ended.result().bytesReceived();
-            session.open--;
+            var session = sessionsWith(event, ended.result().peer().value());
+            session.endedSessionBytes +=
+                    ended.result().bytesSent() + ended.result().bytesReceived();
+            session.receivedEndedSessionBytes += ended.result().bytesReceived();
+            session.openCount--;
             hasFailedSession |= !ended.result().completed();
             transfers.addAll(ended.result().done());
         }
     }
 
-    private Sessions with(Event event, String peer) {
+    private Sessions sessionsWith(Event event, String peer) {
         return sessions.computeIfAbsent(event.plan() + " " + peer, any -> new Sessions(peer));
     }
 
@@ -97,7 +103,7 @@ public final class StreamTotals {
     public long totalTo(NodeId peer) {
         return sessions.values().stream()
                 .filter(session -> session.peer.equals(peer.value()))
-                .mapToLong(session -> session.toSend)
+                .mapToLong(session -> session.bytesToSend)
                 .sum();
     }
 
@@ -119,7 +125,7 @@ public final class StreamTotals {
     /** Describes the peer and the progress of each open session. */
     List<String> openSessions() {
         return sessions.values().stream()
-                .filter(session -> session.open > 0)
+                .filter(session -> session.openCount > 0)
                 .map(session -> session.peer + " (" + Amounts.bytes(session.bytes()) + " of "
                         + Amounts.bytes(session.total) + ")")
                 .toList();

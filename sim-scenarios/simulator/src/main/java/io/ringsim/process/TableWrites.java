@@ -31,15 +31,15 @@ final class TableWrites {
     /** The write time at each step of the expiry, by seconds since the start. */
     private final NavigableMap<Long, Long> writeTimes = new TreeMap<>();
 
-    private SizedData accepted = SizedData.NONE;
+    private SizedData acceptedData = SizedData.NONE;
     private long writeTime;
-    private double unflushed;
+    private double unflushedBytes;
     private long version;
-    private long flushesOfRouting;
-    private final Set<NodeId> withoutSpace = new HashSet<>();
+    private long flushesSinceRouting;
+    private final Set<NodeId> nodesWithoutSpace = new HashSet<>();
 
-    /** For each overloaded node, the part of {@link #unflushed} that it has shed. */
-    private final Map<NodeId, Double> shed = new HashMap<>();
+    /** For each overloaded node, the part of {@link #unflushedBytes} that it has shed. */
+    private final Map<NodeId, Double> shedBytes = new HashMap<>();
 
     TableWrites(RunningRing ring, RingDesign.Table table) {
         this.ring = ring;
@@ -53,7 +53,7 @@ final class TableWrites {
     }
 
     boolean hasMissed(NodeId node) {
-        return hints.containsKey(node) || withoutSpace.contains(node);
+        return hints.containsKey(node) || nodesWithoutSpace.contains(node);
     }
 
     /**
@@ -65,7 +65,7 @@ final class TableWrites {
     }
 
     void onRoutingChanged() {
-        flushesOfRouting = 0;
+        flushesSinceRouting = 0;
         version++;
     }
 
@@ -81,26 +81,36 @@ final class TableWrites {
             Function<RunningNode, Duration> hintWindow) {
         double bytes = table.shape()
                 .compressed(shares.writeRate() * seconds * table.traffic().rowBytes());
-        unflushed += bytes;
-        shedShares.forEach((node, share) -> shed.merge(node, share * bytes, Double::sum));
-        var down = new HashSet<NodeId>();
-        shares.routes().forEach((route, coordinators) -> {
-            var missedShares = new TreeMap<>(shedShares);
-            route.unreachable().forEach(replica -> missedShares.put(replica, 1.0));
-            missedShares
-                    .keySet()
-                    .removeIf(node ->
-                            shares.of(node).ranges.isEmpty() || ring.node(node).mode() == Mode.DECOMMISSIONED);
-            route.unreachable().stream().filter(missedShares::containsKey).forEach(down::add);
-            missedShares.forEach((replica, share) -> {
-                var backlog = hints.computeIfAbsent(replica, any -> new HintBacklog());
-                double rate = share * shares.writesOfCoordinator(route, replica);
-                coordinators.stream()
-                        .map(ring::node)
-                        .forEach(node -> backlog.miss(node, rate, seconds, hintWindow.apply(node)));
-            });
-        });
-        hints.forEach((replica, backlog) -> backlog.pass(seconds, down.contains(replica)));
+        unflushedBytes += bytes;
+        shedShares.forEach((node, share) -> shedBytes.merge(node, share * bytes, Double::sum));
+
+        var downReplicas = new HashSet<NodeId>();
+        for (var routeEntry : shares.routes().entrySet()) {
+            var route = routeEntry.getKey();
+            var missedShares = missedShares(shares, route, shedShares);
+            route.unreachable().stream().filter(missedShares::containsKey).forEach(downReplicas::add);
+            for (var missed : missedShares.entrySet()) {
+                var backlog = hints.computeIfAbsent(missed.getKey(), any -> new HintBacklog());
+                double rate = missed.getValue() * shares.writesOfCoordinator(route, missed.getKey());
+                for (var id : routeEntry.getValue()) {
+                    var coordinator = ring.node(id);
+                    backlog.miss(coordinator, rate, seconds, hintWindow.apply(coordinator));
+                }
+            }
+        }
+        hints.forEach((replica, backlog) -> backlog.pass(seconds, downReplicas.contains(replica)));
+    }
+
+    /** Returns the share of a route's writes that each replica misses, because it is unreachable or overloaded. */
+    private SortedMap<NodeId, Double> missedShares(
+            TrafficShares shares, TrafficShares.Route route, Map<NodeId, Double> shedShares) {
+        var missedShares = new TreeMap<>(shedShares);
+        route.unreachable().forEach(replica -> missedShares.put(replica, 1.0));
+        missedShares
+                .keySet()
+                .removeIf(node ->
+                        shares.of(node).ranges.isEmpty() || ring.node(node).mode() == Mode.DECOMMISSIONED);
+        return missedShares;
     }
 
     /**
@@ -109,15 +119,31 @@ final class TableWrites {
      * @param onFull receives each node that has no space for its writes
      */
     void flush(TrafficShares shares, Consumer<NodeId> onFull) {
-        long bytes = (long) unflushed;
-        var unassigned = SizedData.of(shares.wholeRing(), WriteTimes.between(writeTime, writeTime + bytes), bytes);
-
+        long bytes = (long) unflushedBytes;
+        var newData = SizedData.of(shares.wholeRing(), WriteTimes.between(writeTime, writeTime + bytes), bytes);
         writeTime += bytes;
-        unflushed -= bytes;
-        // At a low rate, a replica lacks a whole row only after several flushes.
-        flushesOfRouting++;
-        version += Long.bitCount(flushesOfRouting) == 1 ? 1 : 0;
+        unflushedBytes -= bytes;
+
+        // At a low rate, a replica lacks a whole row only after several flushes, so each doubling is a new version.
+        flushesSinceRouting++;
+        if (Long.bitCount(flushesSinceRouting) == 1) {
+            version++;
+        }
+
+        var byRoute = splitByRoute(newData, shares);
+        byRoute.values().forEach(data -> acceptedData = acceptedData.plus(data));
+        for (var node : ring.nodes()) {
+            double shedShare = Math.min(1, shedBytes.getOrDefault(node.id(), 0.0) / Math.max(1, bytes));
+            var arrivals = takeArrivals(node.id(), shares.of(node.id()).ranges, byRoute, shedShare);
+            store(node, arrivals, onFull);
+        }
+        shedBytes.clear();
+    }
+
+    /** Divides data among the routes by their numbers of coordinators, and keeps the part that each route accepts. */
+    private static Map<TrafficShares.Route, SizedData> splitByRoute(SizedData data, TrafficShares shares) {
         var byRoute = new LinkedHashMap<TrafficShares.Route, SizedData>();
+        var unassigned = data;
         int remaining = shares.coordinators();
         for (var route : shares.routes().entrySet()) {
             var part = unassigned.first((double) route.getValue().size() / remaining);
@@ -125,26 +151,29 @@ final class TableWrites {
             remaining -= route.getValue().size();
             byRoute.put(route.getKey(), part.within(route.getKey().available()));
         }
-        byRoute.values().forEach(data -> accepted = accepted.plus(data));
-        for (var node : ring.nodes()) {
-            double shedShare = Math.min(1, shed.getOrDefault(node.id(), 0.0) / Math.max(1, bytes));
-            var data = arrivalsOf(node.id(), shares.of(node.id()).ranges, byRoute, shedShare);
-            var disk = node.sizedDisk();
-            long free = disk.faults().isReadOnly() ? 0 : disk.free();
-            if (data.bytes() > free) {
-                withoutSpace.add(node.id());
-                version++;
-                data = data.first((double) free / data.bytes());
-                if (!disk.faults().isFull() && !disk.faults().isReadOnly()) {
-                    onFull.accept(node.id());
-                }
-            }
-            disk.write(table.id(), data);
-        }
-        shed.clear();
+        return byRoute;
     }
 
-    private SizedData arrivalsOf(
+    /** Writes as much of the data as fits on a node's disk. */
+    private void store(RunningNode node, SizedData data, Consumer<NodeId> onFull) {
+        var disk = node.sizedDisk();
+        long freeBytes = disk.faults().isReadOnly() ? 0 : disk.free();
+        if (data.bytes() <= freeBytes) {
+            disk.write(table.id(), data);
+            return;
+        }
+
+        nodesWithoutSpace.add(node.id());
+        version++;
+        boolean isInjectedFault = disk.faults().isFull() || disk.faults().isReadOnly();
+        if (!isInjectedFault) {
+            onFull.accept(node.id());
+        }
+        disk.write(table.id(), data.first((double) freeBytes / data.bytes()));
+    }
+
+    /** Returns the writes and hints that reach a node, and moves the writes that it misses to its hints. */
+    private SizedData takeArrivals(
             NodeId node, Coverage ranges, Map<TrafficShares.Route, SizedData> byRoute, double shedShare) {
         var received = new ArrayList<SizedData>();
         var missed = new ArrayList<SizedData>();
@@ -156,7 +185,11 @@ final class TableWrites {
         }
         if (hints.containsKey(node)) {
             var delivered = hints.get(node).flush(SizedData.union(missed));
-            version += !delivered.isEmpty() && hints.get(node).data().isEmpty() ? 1 : 0;
+            boolean hasDeliveredLastHint =
+                    !delivered.isEmpty() && hints.get(node).data().isEmpty();
+            if (hasDeliveredLastHint) {
+                version++;
+            }
             received.add(delivered.within(ranges));
         }
         return SizedData.union(received);
@@ -165,14 +198,15 @@ final class TableWrites {
     /** Expires the writes that are older than the TTL. The initial data was written evenly during one TTL. */
     void expire(long second) {
         long ttl = table.shape().ttl().toSeconds();
-        if (ttl == 0 || table.traffic().writes().peak() == 0 || second - writeTimes.lastKey() < ttl / EXPIRY_STEPS) {
+        boolean hasExpiringWrites = ttl != 0 && table.traffic().writes().peak() != 0;
+        if (!hasExpiringWrites || second - writeTimes.lastKey() < ttl / EXPIRY_STEPS) {
             return;
         }
         writeTimes.put(second, writeTime);
         version++;
         var expired = writeTimes.floorEntry(second - ttl);
         long time = expired == null ? WriteTimes.PAST.oldest() / ttl * (ttl - second) : expired.getValue();
-        accepted = accepted.during(WriteTimes.since(time));
+        acceptedData = acceptedData.during(WriteTimes.since(time));
         ring.disks().sized().expire(table.id(), time);
     }
 
@@ -183,7 +217,7 @@ final class TableWrites {
      */
     SizedData missedBy(NodeId node, Coverage ranges, boolean includesHinted) {
         var stored = ring.node(node).sizedDisk().store().table(table.id()).dataDuring(WriteTimes.since(0));
-        var missed = accepted.within(ranges).minus(stored);
+        var missed = acceptedData.within(ranges).minus(stored);
         if (!includesHinted && hints.containsKey(node)) {
             missed = missed.minus(hints.get(node).data());
         }

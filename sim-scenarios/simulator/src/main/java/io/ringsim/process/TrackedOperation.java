@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,10 +92,10 @@ public final class TrackedOperation {
 
     /** Returns the other node that this operation has removed or replaced. */
     Optional<NodeId> evicted() {
-        return request.filter(any -> isCompleted())
-                .flatMap(done -> done.isRunByAnotherNode()
-                        ? Optional.of(node)
-                        : done.dead().filter(dead -> !dead.equals(node)));
+        if (request.isEmpty() || !isCompleted()) {
+            return Optional.empty();
+        }
+        return request.get().isRunByAnotherNode() ? Optional.of(node) : dead().filter(dead -> !dead.equals(node));
     }
 
     @Override
@@ -137,12 +136,14 @@ public final class TrackedOperation {
     /** {@return whether this is a completed repair of the node's ranges or primary ranges of a keyspace, on all replicas} */
     public boolean hasRepaired(String keyspace) {
         var options = request(Repair.class).map(Repair::options).orElse(null);
-        return options != null
-                && isCompleted()
-                && !options.isPreview()
-                && (options.keyspaces().isEmpty() || options.keyspaces().contains(keyspace))
-                && Stream.of(options.datacenters(), options.hosts(), options.start())
-                        .allMatch(List::isEmpty);
+        if (options == null || !isCompleted() || options.isPreview()) {
+            return false;
+        }
+        boolean coversKeyspace =
+                options.keyspaces().isEmpty() || options.keyspaces().contains(keyspace);
+        boolean coversAllReplicas =
+                options.datacenters().isEmpty() && options.hosts().isEmpty();
+        return coversKeyspace && coversAllReplicas && options.start().isEmpty();
     }
 
     /** {@return whether the operation's node has the given status once the operation has completed} */
@@ -248,8 +249,9 @@ public final class TrackedOperation {
 
     /** {@return whether the operation can affect a keyspace, which a change of another keyspace's replication cannot} */
     public boolean concerns(String keyspace) {
-        return request.filter(candidate -> candidate instanceof Alter alter
-                        && !alter.keyspace().orElse(keyspace).equals(keyspace))
-                .isEmpty();
+        return request(Alter.class)
+                .flatMap(Alter::keyspace)
+                .map(keyspace::equals)
+                .orElse(true);
     }
 }

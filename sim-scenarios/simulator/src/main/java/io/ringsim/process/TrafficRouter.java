@@ -84,16 +84,9 @@ public final class TrafficRouter {
         this.rule = usesLog ? Optional.empty() : Optional.of(settings.requests().acknowledgements());
         var ringRanges = ranges(view);
         wholeRing = Coverage.of(ringRanges);
-        var byReplicas = new LinkedHashMap<List<NodeId>, List<TokenRange>>();
-        for (var range : ringRanges) {
-            byReplicas
-                    .computeIfAbsent(
-                            view.writeTargets(placement.keyspace.replication(), range.right()),
-                            any -> new ArrayList<>())
-                    .add(range);
-        }
+
         double start = 0;
-        for (var entry : byReplicas.entrySet()) {
+        for (var entry : groupByReplicas(ringRanges, placement).entrySet()) {
             double share = Coverage.of(entry.getValue()).width().doubleValue()
                     / wholeRing.width().doubleValue();
             var segment = new Segment(entry.getValue(), entry.getKey(), share);
@@ -104,6 +97,16 @@ public final class TrafficRouter {
         }
     }
 
+    private static Map<List<NodeId>, List<TokenRange>> groupByReplicas(List<TokenRange> ranges, Placement placement) {
+        var byReplicas = new LinkedHashMap<List<NodeId>, List<TokenRange>>();
+        for (var range : ranges) {
+            var replicas = placement.view.writeTargets(placement.keyspace.replication(), range.right());
+            byReplicas.computeIfAbsent(replicas, any -> new ArrayList<>()).add(range);
+        }
+        return byReplicas;
+    }
+
+    /** Returns the ranges between all current and pending tokens, in ring order. */
     private static List<TokenRange> ranges(RingView view) {
         var tokens = new TreeSet<>(view.ring().tokens());
         NaiveReplicas.after(view).ifPresent(after -> tokens.addAll(after.tokens()));
@@ -142,11 +145,11 @@ public final class TrafficRouter {
     /** Plans a write or a read of a key in a segment. */
     public RequestTargets plan(boolean isWrite, Segment segment, NodeId coordinator, Predicate<NodeId> isAlive) {
         var route = new Route(isWrite, segment.ranges.get(0).right(), coordinator);
-        var healthy = healthyPlans.size() < CACHED_PLANS_MAX
+        var healthyPlan = healthyPlans.size() < CACHED_PLANS_MAX
                 ? healthyPlans.computeIfAbsent(route, any -> plan(isWrite, route.token, coordinator, node -> true))
                 : healthyPlans.get(route);
-        return healthy != null && healthy.replicas().stream().allMatch(isAlive)
-                ? healthy
+        return healthyPlan != null && healthyPlan.replicas().stream().allMatch(isAlive)
+                ? healthyPlan
                 : plan(isWrite, route.token, coordinator, isAlive);
     }
 

@@ -39,7 +39,7 @@ final class TrafficShares {
         Coverage ranges = Coverage.NONE;
 
         /** For each replica with a higher ID, the requests that reach both this node and that replica. */
-        private final SortedMap<NodeId, Double> together = new TreeMap<>();
+        private final SortedMap<NodeId, Double> commonRequests = new TreeMap<>();
     }
 
     /** Coordinators that choose the same replicas, unless they are replicas themselves. */
@@ -82,60 +82,76 @@ final class TrafficShares {
         readRate = traffic.reads().at(time);
         writeRate = traffic.writes().at(time);
         wholeRing = router.wholeRing();
-        var owned = new TreeMap<NodeId, List<TokenRange>>();
-        for (var segment : router.segments()) {
-            segment.replicas()
-                    .forEach(node -> owned.computeIfAbsent(node, any -> new ArrayList<>())
-                            .addAll(segment.ranges()));
-        }
-        owned.forEach((node, ownedRanges) -> of(node).ranges = Coverage.of(ownedRanges));
-        var groups = new LinkedHashMap<Group, NavigableSet<NodeId>>();
-        for (var node : serving) {
-            if (router.canCoordinate(node)) {
-                var unreachable =
-                        nodes.stream().filter(peer -> !reaches.test(node, peer)).toList();
-                groups.computeIfAbsent(
-                                new Group(router.placement().view().location(node), unreachable),
-                                any -> new TreeSet<>())
-                        .add(node);
-            }
-        }
-        // Clients retry on another coordinator, so one that can serve nothing passes its requests on.
-        groups.values()
-                .removeIf(group -> router.segments().stream()
-                        .allMatch(segment -> router.plan(
-                                        false, segment, group.first(), peer -> reaches.test(group.first(), peer))
-                                .contacts()
-                                .isEmpty()));
+        assignRanges(router);
+
+        var groups = groupCoordinators(router, serving, nodes, reaches);
         coordinatorCount = groups.values().stream().mapToInt(Set::size).sum();
         groups.forEach((group, members) -> distribute(router, members, group.unreachable));
         commonRate = meanOfPairs();
     }
 
+    private void assignRanges(TrafficRouter router) {
+        var rangesByReplica = new TreeMap<NodeId, List<TokenRange>>();
+        for (var segment : router.segments()) {
+            for (var replica : segment.replicas()) {
+                rangesByReplica
+                        .computeIfAbsent(replica, any -> new ArrayList<>())
+                        .addAll(segment.ranges());
+            }
+        }
+        rangesByReplica.forEach((replica, ranges) -> of(replica).ranges = Coverage.of(ranges));
+    }
+
+    private static Map<Group, NavigableSet<NodeId>> groupCoordinators(
+            TrafficRouter router, List<NodeId> serving, List<NodeId> nodes, BiPredicate<NodeId, NodeId> reaches) {
+        var groups = new LinkedHashMap<Group, NavigableSet<NodeId>>();
+        for (var node : serving) {
+            if (router.canCoordinate(node)) {
+                var unreachable =
+                        nodes.stream().filter(peer -> !reaches.test(node, peer)).toList();
+                var group = new Group(router.placement().view().location(node), unreachable);
+                groups.computeIfAbsent(group, any -> new TreeSet<>()).add(node);
+            }
+        }
+        // Clients retry on another coordinator, so one that can serve nothing passes its requests on.
+        groups.values().removeIf(members -> !canServeAnyRead(router, members.first(), reaches));
+        return groups;
+    }
+
+    private static boolean canServeAnyRead(
+            TrafficRouter router, NodeId coordinator, BiPredicate<NodeId, NodeId> reaches) {
+        Predicate<NodeId> isAlive = peer -> reaches.test(coordinator, peer);
+        return router.segments().stream()
+                .anyMatch(segment -> !router.plan(false, segment, coordinator, isAlive)
+                        .contacts()
+                        .isEmpty());
+    }
+
     private void distribute(TrafficRouter router, NavigableSet<NodeId> group, List<NodeId> unreachable) {
         Predicate<NodeId> isAlive = Predicate.not(new HashSet<>(unreachable)::contains);
         var unavailable = new ArrayList<TokenRange>();
-        var coordinating = new Share();
+        var coordinatorShare = new Share();
         for (var segment : router.segments()) {
             segment.representatives(group).forEach((node, count) -> {
                 var targets = router.plan(false, segment, node, isAlive);
-                var read = targets.contacts();
+                var readReplicas = targets.contacts();
                 for (var spare : targets.replicas()
-                        .subList(read.size(), targets.replicas().size())) {
+                        .subList(readReplicas.size(), targets.replicas().size())) {
                     of(spare).spareReads += readRate * segment.share() * count / coordinatorCount;
                 }
-                var written = router.plan(true, segment, node, isAlive).contacts();
-                add(read, written, node, coordinating, segment.share() * count / coordinatorCount);
-                if (written.isEmpty()) {
+                var writeReplicas = router.plan(true, segment, node, isAlive).contacts();
+                add(readReplicas, writeReplicas, node, coordinatorShare, segment.share() * count / coordinatorCount);
+                if (writeReplicas.isEmpty()) {
                     unavailable.addAll(segment.ranges());
                 }
             });
         }
+
         var route = new Route(wholeRing.minus(Coverage.of(unavailable)), unreachable);
         routes.computeIfAbsent(route, any -> new ArrayList<>()).addAll(group);
         for (var node : group) {
-            of(node).rowsSent += coordinating.rowsSent / group.size();
-            of(node).rowsReceived += coordinating.rowsReceived / group.size();
+            of(node).rowsSent += coordinatorShare.rowsSent / group.size();
+            of(node).rowsReceived += coordinatorShare.rowsReceived / group.size();
         }
     }
 
@@ -181,7 +197,7 @@ final class TrafficShares {
         double sum = 0;
         double squares = 0;
         for (var share : shares.values()) {
-            for (double rate : share.together.values()) {
+            for (double rate : share.commonRequests.values()) {
                 sum += rate;
                 squares += rate * rate;
             }
@@ -189,32 +205,37 @@ final class TrafficShares {
         return sum == 0 ? 0 : squares / sum;
     }
 
-    private void add(List<NodeId> read, List<NodeId> written, NodeId coordinator, Share coordinating, double share) {
+    private void add(
+            List<NodeId> readReplicas,
+            List<NodeId> writeReplicas,
+            NodeId coordinator,
+            Share coordinatorShare,
+            double share) {
         double reads = readRate * share;
         double writes = writeRate * share;
-        for (var replica : read) {
+        for (var replica : readReplicas) {
             of(replica).reads += reads;
             if (!replica.equals(coordinator)) {
                 of(replica).rowsSent += reads;
-                coordinating.rowsReceived += reads;
+                coordinatorShare.rowsReceived += reads;
             }
         }
-        for (var replica : written) {
+        for (var replica : writeReplicas) {
             of(replica).writes += writes;
             if (!replica.equals(coordinator)) {
                 of(replica).rowsReceived += writes;
-                coordinating.rowsSent += writes;
+                coordinatorShare.rowsSent += writes;
             }
         }
-        addPairs(read, reads);
-        addPairs(written, writes);
+        addPairs(readReplicas, reads);
+        addPairs(writeReplicas, writes);
     }
 
     private void addPairs(List<NodeId> replicas, double rate) {
         for (var replica : replicas) {
             for (var other : replicas) {
                 if (replica.compareTo(other) < 0) {
-                    of(replica).together.merge(other, rate, Double::sum);
+                    of(replica).commonRequests.merge(other, rate, Double::sum);
                 }
             }
         }

@@ -32,7 +32,7 @@ import java.util.function.UnaryOperator;
  * <p>Size-only tables have no bytes to send, so their chunks cross the model of the network. All other tables use data channels.
  */
 final class WholeHosts implements Deployment {
-    private static final Duration FOUNDING_MAX = Duration.ofMinutes(5);
+    private static final Duration FOUNDING_TIMEOUT = Duration.ofMinutes(5);
 
     /** The time for which hosts can still lose messages after a reset, while Artery restarts its streams. */
     private static final Duration RECONNECTION_TIME = Duration.ofSeconds(5);
@@ -45,7 +45,7 @@ final class WholeHosts implements Deployment {
     private final SortedMap<NodeId, SimulatedHost> hosts = new TreeMap<>();
 
     /** The number of hosts, from the first, that are seeds. */
-    private int seeds;
+    private int seedCount;
 
     WholeHosts(RunningRing ring, HostLayout layout, UnaryOperator<Subsystems> decorator) {
         this.ring = ring;
@@ -85,13 +85,13 @@ final class WholeHosts implements Deployment {
                 .filter(node -> planOf(node).nodes().get(0).id().equals(node.id()))
                 .toList();
         if (layout.isFounding()) {
-            seeds = founders.size();
+            seedCount = founders.size();
             founders.forEach(this::hostOf);
         } else {
-            seeds = Math.min(founders.size(), RingDesign.SEEDS);
+            seedCount = Math.min(founders.size(), RingDesign.SEEDS);
             var founding = HostSettings.Joining.defaults().asSeed().withInitialHosts(founders.size());
-            founders.forEach(node -> add(planOf(node), founding));
-            found(founders);
+            founders.forEach(node -> addHost(planOf(node), founding));
+            foundRing(founders);
         }
     }
 
@@ -101,13 +101,13 @@ final class WholeHosts implements Deployment {
                 return host;
             }
         }
-        var usual = HostSettings.Joining.defaults();
-        var alone = new HostLayout.Node(node.id(), node.tokens(), Optional.empty());
-        return new HostLayout.Host(List.of(alone), node.location(), usual.tokens(), usual.allocateFor());
+        var defaults = HostSettings.Joining.defaults();
+        var onlyNode = new HostLayout.Node(node.id(), node.tokens(), Optional.empty());
+        return new HostLayout.Host(List.of(onlyNode), node.location(), defaults.tokens(), defaults.allocateFor());
     }
 
     /** Creates a host, and those of its nodes that do not exist yet. */
-    private SimulatedHost add(HostLayout.Host plan, HostSettings.Joining joining) {
+    private SimulatedHost addHost(HostLayout.Host plan, HostSettings.Joining joining) {
         var nodes = new ArrayList<RunningNode>();
         var replaced = new TreeMap<NodeId, NodeId>();
         for (var node : plan.nodes()) {
@@ -127,10 +127,10 @@ final class WholeHosts implements Deployment {
     }
 
     /** Starts the hosts of the given nodes, and runs until each member accepts clients and is marked up by all others. */
-    private void found(List<RunningNode> founders) {
+    private void foundRing(List<RunningNode> founders) {
         founders.forEach(ring::start);
         while (!ring.nodes().stream().allMatch(RunningNode::isUp)) {
-            if (ring.now().compareTo(FOUNDING_MAX) > 0) {
+            if (ring.now().compareTo(FOUNDING_TIMEOUT) > 0) {
                 throw new IllegalStateException("the hosts did not found a ring (seed " + ring.seed() + ")");
             }
             ring.simulation().runFor(Duration.ofSeconds(1));
@@ -140,7 +140,7 @@ final class WholeHosts implements Deployment {
 
     SimulatedHost hostOf(RunningNode node) {
         var existing = hosts.get(node.id());
-        return existing != null ? existing : add(planOf(node), HostSettings.Joining.defaults());
+        return existing != null ? existing : addHost(planOf(node), HostSettings.Joining.defaults());
     }
 
     /** Returns the new address of a host that is about to start, or empty if it keeps its address. */
@@ -157,7 +157,7 @@ final class WholeHosts implements Deployment {
 
     /** Returns the configuration that the deployment guide recommends for a host, with the settings of the ring. */
     HostConfig config(String address) {
-        var config = HostConfigs.of(address, addresses.first(seeds), layout.config());
+        var config = HostConfigs.of(address, addresses.first(seedCount), layout.config());
         var design = ring.design();
         var settings = config.settings()
                 .with(new HostSettings.RingSettings(
@@ -194,14 +194,13 @@ final class WholeHosts implements Deployment {
 
     @Override
     public Optional<NodeId> nodeOf(ActorPath actor) {
-        return ring.nodes().stream()
-                .filter(node -> node.isRunning()
-                        && actorOf(node)
-                                .filter(nodeActor -> nodeActor.path().equals(actor))
-                                .isPresent())
-                .map(RunningNode::id)
-                .findFirst()
-                .or(() -> actor.parent().equals(actor) ? Optional.empty() : nodeOf(actor.parent()));
+        for (var node : ring.nodes()) {
+            if (node.isRunning() && actorOf(node).map(ActorRef::path).equals(Optional.of(actor))) {
+                return Optional.of(node.id());
+            }
+        }
+        boolean isRoot = actor.parent().equals(actor);
+        return isRoot ? Optional.empty() : nodeOf(actor.parent());
     }
 
     @Override

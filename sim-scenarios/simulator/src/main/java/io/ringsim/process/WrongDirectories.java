@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -34,7 +35,8 @@ public final class WrongDirectories {
     private record Backup(NodeId node, Duration at, SimulatedDisk ofHost, SimulatedDisk ofNode) {}
 
     /** The disks of a host, with another one in place of a node's disk, or of the host's own if no node is given. */
-    private record Substituted(SimulatedHost host, Optional<NodeId> node, SimulatedDisk wrong) implements HostDisks {
+    private record SubstitutedDisks(SimulatedHost host, Optional<NodeId> node, SimulatedDisk wrong)
+            implements HostDisks {
         @Override
         public HostDisks.NodeDisk of(NodeId other) {
             return node.equals(Optional.of(other)) ? new HostDisks.NodeDisk(wrong, () -> 0) : host.of(other);
@@ -93,30 +95,41 @@ public final class WrongDirectories {
 
     /** Does nothing unless a node has been NORMAL, because a new host may start on any empty directory. */
     void attempt(HostSettings settings) {
-        backup.ifPresent(copy -> {
-            var node = Optional.of(copy.node()).filter(any -> random.withProbability(0.5));
-            var wrong = new TreeMap<String, SimulatedDisk>();
-            wrong.put("an empty directory", SimulatedDisk.empty());
-            var other = random.pick(List.copyOf(ring.nodes()));
-            if (!other.id().equals(copy.node())) {
-                wrong.put(
-                        "the directory of " + other,
-                        host.diskOf(other.id()).files().copy(random));
-            }
-            if (ring.simulation()
-                            .now()
-                            .minus(copy.at())
-                            .compareTo(host.diskOf(copy.node()).faultHistory().oldestUnsynced(AGING_TIME))
-                    > 0) {
-                wrong.put("an old copy", node.isPresent() ? copy.ofNode() : copy.ofHost());
-            }
-            node.flatMap(this::withoutASegment)
-                    .ifPresent(disk -> wrong.put("a copy that lacks a commit log segment", disk));
-            var choice = random.pick(List.copyOf(wrong.entrySet()));
-            boolean isRefused = refusal(settings, new Substituted(host, node, choice.getValue()))
-                    .isPresent();
-            outcomes.add(new Start(copy.node(), choice.getKey(), node.isPresent(), isRefused));
-        });
+        if (backup.isEmpty()) {
+            return;
+        }
+        var copy = backup.get();
+        boolean isOfNode = random.withProbability(0.5);
+        var choice = random.pick(List.copyOf(wrongDisks(copy, isOfNode).entrySet()));
+
+        Optional<NodeId> node = isOfNode ? Optional.of(copy.node()) : Optional.empty();
+        boolean isRefused = refusal(settings, new SubstitutedDisks(host, node, choice.getValue()))
+                .isPresent();
+        outcomes.add(new Start(copy.node(), choice.getKey(), isOfNode, isRefused));
+    }
+
+    /** Returns the disks that can take the place of the node's disk or of the host's own, by their descriptions. */
+    private Map<String, SimulatedDisk> wrongDisks(Backup copy, boolean isOfNode) {
+        var disks = new TreeMap<String, SimulatedDisk>();
+        disks.put("an empty directory", SimulatedDisk.empty());
+
+        var other = random.pick(List.copyOf(ring.nodes()));
+        if (!other.id().equals(copy.node())) {
+            disks.put(
+                    "the directory of " + other, host.diskOf(other.id()).files().copy(random));
+        }
+        if (isOutdated(copy)) {
+            disks.put("an old copy", isOfNode ? copy.ofNode() : copy.ofHost());
+        }
+        if (isOfNode) {
+            withoutASegment(copy.node()).ifPresent(disk -> disks.put("a copy that lacks a commit log segment", disk));
+        }
+        return disks;
+    }
+
+    private boolean isOutdated(Backup copy) {
+        var age = ring.simulation().now().minus(copy.at());
+        return age.compareTo(host.diskOf(copy.node()).faultHistory().oldestUnsynced(AGING_TIME)) > 0;
     }
 
     /** Returns a copy of a node's disk without one of the segments that its inventory lists. */

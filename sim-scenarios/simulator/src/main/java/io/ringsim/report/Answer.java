@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The lines with which the terminal and the report open: what a run took, what limited it, and whether it was safe.
@@ -40,7 +41,7 @@ public final class Answer {
     /** One line. A warning does not fail the run. */
     public record Line(String label, String text, boolean isWarning) {}
 
-    /** The answer has only the first overload in this order. */
+    /** Only the longest overload gets a line. */
     private static final Comparator<Overload> LONGEST_FIRST =
             Comparator.comparing(overload -> overload.from().minus(overload.until()));
 
@@ -70,19 +71,21 @@ public final class Answer {
     /** Returns the duration, its main limit, and the lines that report trouble. */
     public static List<Line> brief(RunResult run) {
         var lines = new ArrayList<Line>(run.metrics().isEmpty() ? List.of() : new Answer(run).briefLines());
-        var skipped = run.invariants().stream()
+        uncheckedInvariants(run).ifPresent(text -> lines.add(new Line("Not checked", text, false)));
+        return lines;
+    }
+
+    private static Optional<String> uncheckedInvariants(RunResult run) {
+        if (run.invariants().isEmpty() && run.isPartial()) {
+            return Optional.of("all invariants");
+        }
+        var skippedNames = run.invariants().stream()
                 .filter(check -> check.status() == CheckResult.Status.SKIPPED)
                 .map(RunResult.InvariantRun::name)
                 .toList();
-        if (run.invariants().isEmpty() && run.isPartial()) {
-            lines.add(new Line("Not checked", "all invariants", false));
-        } else if (!skipped.isEmpty()) {
-            lines.add(new Line(
-                    "Not checked",
-                    skipped.size() == 1 ? skipped.get(0) : skipped.size() + " invariants; --verbose lists them",
-                    false));
-        }
-        return lines;
+        return skippedNames.size() > 1
+                ? Optional.of(skippedNames.size() + " invariants; --verbose lists them")
+                : skippedNames.stream().findFirst();
     }
 
     private List<Line> briefLines() {
@@ -105,7 +108,7 @@ public final class Answer {
         return lines;
     }
 
-    private static List<OperationRun> limited(RunResult run) {
+    private static List<OperationRun> operationsWithLimits(RunResult run) {
         return run.operations().stream()
                 .filter(operation -> !operation.limits().isEmpty())
                 .filter(operation -> isCompleted(operation) || operation.outcome() == Expectation.Outcome.UNFINISHED)
@@ -114,10 +117,8 @@ public final class Answer {
 
     /** Returns the longest operation of the kind that took the most time, among those that have a limit. */
     public static Optional<OperationRun> slowest(RunResult run) {
-        return grouped(limited(run), OperationRun::operation).values().stream()
-                .max(Comparator.comparingLong(ofKind -> ofKind.stream()
-                        .mapToLong(operation -> length(operation).toNanos())
-                        .sum()))
+        return groupBy(operationsWithLimits(run), OperationRun::operation).values().stream()
+                .max(Comparator.comparingLong(Answer::totalNanos))
                 .map(ofKind -> Collections.max(ofKind, Comparator.comparing(Answer::length)));
     }
 
@@ -128,15 +129,19 @@ public final class Answer {
             var words = expectation.name().split(" ", 2);
             return expectation.passed() && nodes.contains(words[0]) ? words[1] : expectation.name();
         };
-        var shown = new ArrayList<ExpectationRun>();
-        grouped(run.expectations().stream().distinct().toList(), withoutNode).forEach((claim, same) -> {
-            if (same.size() > NAMED_MAX) {
-                shown.add(new ExpectationRun("each of " + same.size() + " nodes " + claim, true, "", Optional.empty()));
+        var byClaim = groupBy(run.expectations().stream().distinct().toList(), withoutNode);
+
+        var entries = new ArrayList<ExpectationRun>();
+        for (var claim : byClaim.entrySet()) {
+            List<ExpectationRun> group = claim.getValue();
+            if (group.size() > NAMED_MAX) {
+                String name = "each of " + group.size() + " nodes " + claim.getKey();
+                entries.add(new ExpectationRun(name, true, "", Optional.empty()));
             } else {
-                same.forEach(expectation -> shown.add(inPlainWords(expectation, run)));
+                group.forEach(expectation -> entries.add(inPlainWords(expectation, run)));
             }
-        });
-        return shown;
+        }
+        return entries;
     }
 
     private static ExpectationRun inPlainWords(ExpectationRun expectation, RunResult run) {
@@ -166,18 +171,33 @@ public final class Answer {
     }
 
     private List<Line> lines() {
+        List<Line> progress = progressLines();
+        List<Line> impact = impactLines();
+        int linesLeft = Math.max(1, LINES_MAX - progress.size() - impact.size());
+        return Stream.of(progress, limitLines(linesLeft), impact)
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /** Returns the lines on how long the operations took and what they achieved. */
+    private List<Line> progressLines() {
         var lines = new ArrayList<Line>();
         lines.add(new Line("Duration", duration(), false));
         var unfinished = run.operations().stream()
                 .filter(operation -> !isCompleted(operation))
                 .toList();
         if (!unfinished.isEmpty()) {
-            lines.add(new Line("Not completed", unfinished(unfinished), true));
+            lines.add(new Line("Not completed", describeUnfinished(unfinished), true));
         }
         if (value("streamed") > 0) {
-            lines.add(new Line("Data moved", moved(), false));
+            lines.add(new Line("Data moved", describeDataMoved(), false));
         }
-        int limitsAt = lines.size();
+        return lines;
+    }
+
+    /** Returns the lines on how the run affected disks, replicas and clients. */
+    private List<Line> impactLines() {
+        var lines = new ArrayList<Line>();
         run.fullestDisk()
                 .ifPresent(disk -> lines.add(
                         new Line("Fullest disk", RunText.disk(disk, run) + balance(), RunText.isNearlyFull(disk))));
@@ -195,7 +215,6 @@ public final class Answer {
         if (!run.deviations().isEmpty()) {
             lines.add(new Line("Timeline", deviations(), false));
         }
-        lines.addAll(limitsAt, limits(Math.max(1, LINES_MAX - lines.size())));
 
         return lines;
     }
@@ -213,7 +232,13 @@ public final class Answer {
         return operation.ended().minus(operation.started());
     }
 
-    private static <T, K> Map<K, List<T>> grouped(List<T> items, Function<T, K> key) {
+    private static long totalNanos(List<OperationRun> operations) {
+        return operations.stream()
+                .mapToLong(operation -> length(operation).toNanos())
+                .sum();
+    }
+
+    private static <T, K> Map<K, List<T>> groupBy(List<T> items, Function<T, K> key) {
         return items.stream().collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
     }
 
@@ -242,14 +267,14 @@ public final class Answer {
             return format("run_time") + ", without an operation";
         }
         var parts = new ArrayList<String>();
-        var kinds = grouped(run.operations(), OperationRun::operation).values();
+        var kinds = groupBy(run.operations(), OperationRun::operation).values();
         kinds.forEach(ofKind -> parts.add(title(ofKind) + (kinds.size() > 1 ? " in " + busyTime(ofKind) : "")));
         boolean isKnown = run.metrics().containsKey("operations.duration_s");
         var total = isKnown ? format("operations.duration") : "at least " + busyTime(run.operations());
         return total + " for " + RunText.names(parts);
     }
 
-    private String unfinished(List<OperationRun> operations) {
+    private String describeUnfinished(List<OperationRun> operations) {
         var first = operations.get(0);
         boolean wasRepeated = run.operations().stream()
                 .filter(later -> later.operation().equals(first.operation())
@@ -263,34 +288,37 @@ public final class Answer {
                 + (wasRepeated ? "; a later " + first.operation() + " on " + first.node() + " completed" : "");
     }
 
-    private String moved() {
+    private String describeDataMoved() {
         if (run.nodes().isEmpty()) {
             return format("streamed"); // the events of a stored run are missing or damaged
         }
         var sender = Collections.max(run.nodes(), Comparator.comparingLong(RunResult.NodeRun::bytesOut));
         var receiver = Collections.max(run.nodes(), Comparator.comparingLong(RunResult.NodeRun::bytesIn));
-        return format("streamed") + "; most from " + sender.node() + " (" + Amounts.bytes(sender.bytesOut())
-                + "), most to "
-                + receiver.node() + " (" + Amounts.bytes(receiver.bytesIn()) + ")"
-                + (value("streamed_between_dcs") > 0
-                        ? "; " + format("streamed_between_dcs") + " between datacenters"
-                        : "")
-                + (value("file_retries") > 0
-                        ? "; " + Amounts.count(Math.round(value("file_retries")), "file") + " sent again"
-                        : "")
-                + (value("credit_wait") >= 1 ? "; senders waited " + format("credit_wait") + " in all for credit" : "");
+
+        var text = new StringJoiner("; ").add(format("streamed"));
+        text.add("most from " + sender.node() + " (" + Amounts.bytes(sender.bytesOut()) + "), most to "
+                + receiver.node() + " (" + Amounts.bytes(receiver.bytesIn()) + ")");
+        if (value("streamed_between_dcs") > 0) {
+            text.add(format("streamed_between_dcs") + " between datacenters");
+        }
+        if (value("file_retries") > 0) {
+            text.add(Amounts.count(Math.round(value("file_retries")), "file") + " sent again");
+        }
+        if (value("credit_wait") >= 1) {
+            text.add("senders waited " + format("credit_wait") + " in all for credit");
+        }
+        return text.toString();
     }
 
     /** Returns a line for each kind of operation and of limit, the longest first. The longest operation stands for its line. */
-    private List<Line> limits(int linesMax) {
-        var groups = new ArrayList<>(grouped(
-                        limited(run),
-                        operation -> List.of(
-                                operation.operation(), operation.limits().get(0).kind()))
-                .values());
-        groups.sort(Comparator.comparingLong(group -> -group.stream()
-                .mapToLong(operation -> length(operation).toNanos())
-                .sum()));
+    private List<Line> limitLines(int linesMax) {
+        var byKindAndLimit = groupBy(
+                operationsWithLimits(run),
+                operation ->
+                        List.of(operation.operation(), operation.limits().get(0).kind()));
+        var groups = new ArrayList<>(byKindAndLimit.values());
+        groups.sort(Comparator.comparingLong(Answer::totalNanos).reversed());
+
         var lines = new ArrayList<Line>();
         for (var group : groups.subList(0, Math.min(linesMax, groups.size()))) {
             var longest = Collections.max(group, Comparator.comparing(Answer::length));
@@ -305,7 +333,7 @@ public final class Answer {
     /** Describes the limits of an operation, and the faults that may have contributed. */
     public static String limits(OperationRun operation, RunResult run) {
         var text = new StringJoiner("; ");
-        for (var tied : grouped(operation.limits(), Limit::time).values()) {
+        for (var tied : groupBy(operation.limits(), Limit::time).values()) {
             long percent = Math.round(
                     100.0 * tied.get(0).time().toNanos() / length(operation).toNanos());
             var causes = tied.stream().map(Limit::describe).collect(Collectors.joining(" and "));
@@ -323,17 +351,19 @@ public final class Answer {
     }
 
     private Line risk() {
-        var hints = "";
-        if (value("pending_hints.peak") > 0) {
-            hints = "; up to " + format("pending_hints.peak") + " hints on a node, "
-                    + (value("pending_hints.end") > 0
-                            ? format("pending_hints.end") + " left at the end"
-                            : fateOfHints());
-        }
         if (run.risk().isEmpty()) {
-            return new Line("At risk", "never: every range had all its replicas" + hints, false);
+            return new Line("At risk", "never: every range had all its replicas" + pendingHints(), false);
         }
         UnderReplication risk = run.risk().get();
+        boolean lastsUntilEnd = value("missing_replicas.end") > 0;
+        long peakMissingReplicas = Math.round(value("missing_replicas.peak"));
+        var text = format("under_replicated") + " under-replicated, between " + Amounts.duration(risk.from()) + " and "
+                + (lastsUntilEnd ? "the end" : Amounts.duration(risk.until())) + " (" + causes(risk)
+                + "); at worst, a range lacked " + Amounts.count(peakMissingReplicas, "replica");
+        return new Line("At risk", text + pendingHints(), lastsUntilEnd || peakMissingReplicas > 1);
+    }
+
+    private static String causes(UnderReplication risk) {
         var causes = new StringJoiner("; ");
         if (!risk.down().isEmpty()) {
             causes.add(RunText.names(risk.down()) + (risk.down().size() == 1 ? " down" : " down at some point"));
@@ -347,16 +377,20 @@ public final class Answer {
         if (risk.hadTooFewNodes()) {
             causes.add("fewer nodes than the replication factor");
         }
-        boolean remains = value("missing_replicas.end") > 0;
-        long worst = Math.round(value("missing_replicas.peak"));
-        var text = format("under_replicated") + " under-replicated, between " + Amounts.duration(risk.from()) + " and "
-                + (remains ? "the end" : Amounts.duration(risk.until())) + " (" + causes
-                + "); at worst, a range lacked " + Amounts.count(worst, "replica");
-        return new Line("At risk", text + hints, remains || worst > 1);
+        return causes.toString();
     }
 
-    /** Hints are discarded when their target leaves the ring, or their disk is lost. */
-    private String fateOfHints() {
+    private String pendingHints() {
+        return value("pending_hints.peak") > 0
+                ? "; up to " + format("pending_hints.peak") + " hints on a node, " + hintsOutcome()
+                : "";
+    }
+
+    /** Hints can disappear undelivered: they are discarded when their target leaves the ring, or their disk is lost. */
+    private String hintsOutcome() {
+        if (value("pending_hints.end") > 0) {
+            return format("pending_hints.end") + " left at the end";
+        }
         return value("pending_hints.drain_time") > 0
                 ? "delivered in " + format("pending_hints.drain_time")
                 : "none left at the end";
@@ -419,17 +453,17 @@ public final class Answer {
 
     private String deviations() {
         var parts = new ArrayList<String>();
-        for (var same : grouped(run.deviations(), Deviation::reason).values()) {
+        for (var sameReason : groupBy(run.deviations(), Deviation::reason).values()) {
             var steps = new ArrayList<String>();
-            for (var ofAction : grouped(same, Deviation::action).values()) {
+            for (var ofAction : groupBy(sameReason, Deviation::action).values()) {
                 var first = ofAction.get(0);
                 steps.add(ofAction.size() == 1 ? first.label() : ofAction.size() + " x " + first.action());
             }
-            parts.add((same.get(0).isAdded() ? "RingSim added " : "left out ") + RunText.names(steps) + ", because "
-                    + same.get(0).reason());
+            parts.add((sameReason.get(0).isAdded() ? "RingSim added " : "left out ") + RunText.names(steps)
+                    + ", because " + sameReason.get(0).reason());
         }
-        int shown = Math.min(parts.size(), NAMED_MAX - 1);
-        return String.join("; ", parts.subList(0, shown))
-                + (parts.size() > shown ? "; the log has " + (parts.size() - shown) + " more" : "");
+        int namedCount = Math.min(parts.size(), NAMED_MAX - 1);
+        return String.join("; ", parts.subList(0, namedCount))
+                + (parts.size() > namedCount ? "; the log has " + (parts.size() - namedCount) + " more" : "");
     }
 }

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
  */
 final class BalanceTable {
     private record Row(String datacenter, String when, DoubleSummaryStatistics shares) {
-        String share(ToDoubleFunction<DoubleSummaryStatistics> which) {
-            return shares.getCount() > 0 ? Amounts.percentage(which.applyAsDouble(shares)) : "\u2013";
+        String share(ToDoubleFunction<DoubleSummaryStatistics> statistic) {
+            return shares.getCount() > 0 ? Amounts.percentage(statistic.applyAsDouble(shares)) : "\u2013";
         }
 
         String skew() {

@@ -53,47 +53,52 @@ public final class CheckText {
 
     /** Returns one line that counts the checks by status, names the skipped ones, and counts tolerated anomalies. */
     public static String summary(RunResult run) {
-        long met = run.expectations().stream().filter(ExpectationRun::passed).count();
-        long failed = run.expectations().stream()
-                        .filter(ExpectationRun::failsRun)
-                        .count()
-                + run.invariants().stream().filter(InvariantRun::failsRun).count();
-        long expected = run.invariants().stream()
-                .filter(check -> check.status() == Status.FAILED && check.expected())
+        long passedExpectations =
+                run.expectations().stream().filter(ExpectationRun::passed).count();
+        long failedExpectations =
+                run.expectations().stream().filter(ExpectationRun::failsRun).count();
+        long failedInvariants =
+                run.invariants().stream().filter(InvariantRun::failsRun).count();
+        long expectedFailures = invariantsWith(run, Status.FAILED).stream()
+                .filter(InvariantRun::expected)
                 .count();
-        var skipped = Stream.concat(
-                        run.expectations().stream()
-                                .filter(check -> check.status() == Status.SKIPPED)
-                                .map(ExpectationRun::name),
-                        with(run, Status.SKIPPED).stream().map(InvariantRun::name))
-                .toList();
-        long partial = with(run, Status.PASSED).stream()
+        List<String> skipped = skippedNames(run);
+        long exemptedCount = invariantsWith(run, Status.PASSED).stream()
                 .filter(check -> !check.reason().isEmpty())
                 .count();
         long tolerated = run.invariants().stream()
                 .mapToLong(check -> check.tolerated().size())
                 .sum();
+
         var parts = new ArrayList<String>();
-        parts.add(met + with(run, Status.PASSED).size() + " passed"
-                + (partial == 0 ? "" : " (" + partial + " with exemptions)"));
-        add(parts, failed, "failed");
-        add(parts, expected, "failed as expected");
-        add(
+        parts.add(passedExpectations + invariantsWith(run, Status.PASSED).size() + " passed"
+                + (exemptedCount == 0 ? "" : " (" + exemptedCount + " with exemptions)"));
+        addCount(parts, failedExpectations + failedInvariants, "failed");
+        addCount(parts, expectedFailures, "failed as expected");
+        addCount(
                 parts,
                 skipped.size(),
                 skipped.size() > NAMED_MAX ? "skipped" : "skipped (" + String.join("; ", skipped) + ")");
-        add(parts, with(run, Status.NOT_APPLICABLE).size(), "not applicable");
-        add(parts, tolerated, tolerated == 1 ? "anomaly tolerated" : "anomalies tolerated");
+        addCount(parts, invariantsWith(run, Status.NOT_APPLICABLE).size(), "not applicable");
+        addCount(parts, tolerated, tolerated == 1 ? "anomaly tolerated" : "anomalies tolerated");
         return String.join(", ", parts);
     }
 
-    private static List<InvariantRun> with(RunResult run, Status status) {
+    private static List<String> skippedNames(RunResult run) {
+        var expectations = run.expectations().stream()
+                .filter(check -> check.status() == Status.SKIPPED)
+                .map(ExpectationRun::name);
+        var invariants = invariantsWith(run, Status.SKIPPED).stream().map(InvariantRun::name);
+        return Stream.concat(expectations, invariants).toList();
+    }
+
+    private static List<InvariantRun> invariantsWith(RunResult run, Status status) {
         return run.invariants().stream()
                 .filter(check -> check.status() == status)
                 .toList();
     }
 
-    private static void add(List<String> parts, long count, String words) {
+    private static void addCount(List<String> parts, long count, String words) {
         if (count > 0) {
             parts.add(Amounts.count(count) + " " + words);
         }

@@ -8,14 +8,13 @@ import io.ringsim.verdict.CheckResult.Status;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The tables of the checks of a run, and of the anomalies that they tolerated. */
 public final class Checks {
-    private static final List<Status> ORDER =
+    private static final List<Status> STATUS_ORDER =
             List.of(Status.FAILED, Status.SKIPPED, Status.PASSED, Status.NOT_APPLICABLE);
 
     private static final String SEE_HEADER = " (details at the top of the page)";
@@ -23,47 +22,66 @@ public final class Checks {
     /** An expectation or an invariant. */
     public record Row(
             String name, Status status, boolean failsRun, String result, String detail, List<String> violations) {
-        boolean isNotable() {
+        boolean isFailedOrSkipped() {
             return status == Status.FAILED || status == Status.SKIPPED;
         }
     }
 
+    private record ToleratedRow(String check, String anomaly, String reason) {}
+
     private Checks() {}
 
+    /** Returns the content of the report's section on checks. */
     static List<Element> of(RunResult run) {
         var rows = rows(run)
-                .sorted(Comparator.comparingInt(row -> ORDER.indexOf(row.status())))
+                .sorted(Comparator.comparingInt(row -> STATUS_ORDER.indexOf(row.status())))
                 .toList();
         if (rows.isEmpty()) {
             return List.of(HtmlParts.paragraph("The run has no checks."));
         }
-        var tables = new ArrayList<Element>();
-        tables.add(HtmlParts.paragraph(CheckText.summary(run)));
-        var notable = rows.stream().filter(Row::isNotable).toList();
-        var others = rows.stream().filter(row -> !row.isNotable()).toList();
-        if (!notable.isEmpty()) {
-            tables.add(HtmlTable.of("Failed or skipped", table(notable, Row::result)));
+
+        var content = new ArrayList<Element>();
+        content.add(HtmlParts.paragraph(CheckText.summary(run)));
+        failedOrSkippedTable(rows).ifPresent(content::add);
+        passedTable(rows).ifPresent(content::add);
+        toleratedTable(run).ifPresent(content::add);
+        return content;
+    }
+
+    private static Optional<Element> failedOrSkippedTable(List<Row> allRows) {
+        var rows = allRows.stream().filter(Row::isFailedOrSkipped).toList();
+        if (rows.isEmpty()) {
+            return Optional.empty();
         }
-        if (!others.isEmpty()) {
-            tables.add(collapsible(
-                    "passed",
-                    "Passed or not applicable (" + others.size() + ")",
-                    HtmlTable.of("Scenario expectations and ring invariants", table(others, Row::result))));
+        return Optional.of(HtmlTable.of("Failed or skipped", table(rows, Row::result)));
+    }
+
+    private static Optional<Element> passedTable(List<Row> allRows) {
+        var rows = allRows.stream().filter(row -> !row.isFailedOrSkipped()).toList();
+        if (rows.isEmpty()) {
+            return Optional.empty();
         }
-        var tolerated = run.invariants().stream()
-                .flatMap(check -> check.tolerated().stream().map(anomaly -> Map.entry(check.name(), anomaly)))
-                .toList();
-        if (!tolerated.isEmpty()) {
-            var anomalies = DataTable.of(tolerated)
-                    .text("Check", Map.Entry::getKey)
-                    .text("Anomaly", entry -> entry.getValue().anomaly())
-                    .text("Reason", entry -> entry.getValue().reason());
-            tables.add(collapsible(
-                    "tolerated",
-                    "Tolerated anomalies (" + tolerated.size() + ")",
-                    HtmlTable.of("Tolerated anomalies", anomalies)));
+        var table = HtmlTable.of("Scenario expectations and ring invariants", table(rows, Row::result));
+        return Optional.of(collapsible("passed", "Passed or not applicable (" + rows.size() + ")", table));
+    }
+
+    private static Optional<Element> toleratedTable(RunResult run) {
+        var rows = new ArrayList<ToleratedRow>();
+        for (var invariant : run.invariants()) {
+            for (var anomaly : invariant.tolerated()) {
+                rows.add(new ToleratedRow(invariant.name(), anomaly.anomaly(), anomaly.reason()));
+            }
         }
-        return tables;
+        if (rows.isEmpty()) {
+            return Optional.empty();
+        }
+
+        var anomalies = DataTable.of(rows)
+                .text("Check", ToleratedRow::check)
+                .text("Anomaly", ToleratedRow::anomaly)
+                .text("Reason", ToleratedRow::reason);
+        var table = HtmlTable.of("Tolerated anomalies", anomalies);
+        return Optional.of(collapsible("tolerated", "Tolerated anomalies (" + rows.size() + ")", table));
     }
 
     /** Returns the names of the invariants that were violated as the scenario expects. */
@@ -88,47 +106,73 @@ public final class Checks {
                 run.invariants().stream().map(check -> row(check, run)));
     }
 
-    /** Returns a table of checks. Text shows the first violation of a check, and HTML all that its header lacks. */
-    public static DataTable<Row> table(List<Row> rows, Function<Row, String> result) {
+    /**
+     * Returns a table of checks. As text, it shows the first violation of each check. As HTML, it shows all of them.
+     *
+     * @param resultText returns the text of a row's "Result" column
+     */
+    public static DataTable<Row> table(List<Row> rows, Function<Row, String> resultText) {
         return DataTable.of(rows)
                 .text("Check", Row::name)
-                .text("Result", result)
-                .html((row, text) -> row.status() == Status.PASSED || row.status() == Status.FAILED
-                        ? HtmlParts.verdictCell(!row.failsRun(), text)
-                        : element("td").text(text))
+                .text("Result", resultText)
+                .html(Checks::resultCell)
                 .text("Detail", Row::detail)
-                .html((row, text) ->
-                        element("td").text(row.violations().isEmpty() ? text : String.join("; ", row.violations())));
+                .html(Checks::detailCell);
+    }
+
+    private static Element resultCell(Row row, String text) {
+        boolean hasVerdict = row.status() == Status.PASSED || row.status() == Status.FAILED;
+        return hasVerdict
+                ? HtmlParts.verdictCell(!row.failsRun(), text)
+                : element("td").text(text);
+    }
+
+    private static Element detailCell(Row row, String text) {
+        return element("td").text(row.violations().isEmpty() ? text : String.join("; ", row.violations()));
     }
 
     private static Row row(RunResult.ExpectationRun expectation, RunResult run) {
-        var shown = new ArrayList<String>();
-        if (expectation
-                .passed()) { // the evidence is an expected violation, whose message is in the row of its invariant
-            expectation.evidence().ifPresent(violation -> shown.add(violation.headline()));
-        } else if (expectation.evidence().isPresent() && run.failure().equals(Optional.of(expectation.violation()))) {
-            shown.add(expectation.violation().headline() + SEE_HEADER);
-        }
         return new Row(
                 expectation.name(),
                 expectation.status(),
                 expectation.failsRun(),
                 expectation.status().toString(),
                 expectation.detail(),
-                shown);
+                violationTexts(expectation, run));
     }
 
     private static Row row(RunResult.InvariantRun invariant, RunResult run) {
-        var violations = new ArrayList<>(invariant.violations());
-        if (run.failedCheck().equals(Optional.of(invariant))) {
-            violations.set(0, invariant.findings().get(0).headline() + SEE_HEADER);
-        }
         return new Row(
                 invariant.name(),
                 invariant.status(),
                 invariant.failsRun(),
                 CheckText.status(invariant),
                 CheckText.detail(invariant),
-                violations);
+                violationTexts(invariant, run));
+    }
+
+    /** Returns the headline of an expectation's violation if the page has the full message elsewhere. */
+    private static List<String> violationTexts(RunResult.ExpectationRun expectation, RunResult run) {
+        if (expectation.evidence().isEmpty()) {
+            return List.of();
+        }
+        if (expectation.passed()) {
+            // The evidence is an expected violation, whose full message is in the row of its invariant.
+            return List.of(expectation.evidence().get().headline());
+        }
+        boolean isInHeader = run.failure().equals(Optional.of(expectation.violation()));
+        return isInHeader ? List.of(expectation.violation().headline() + SEE_HEADER) : List.of();
+    }
+
+    /** Returns the violations of an invariant. The one that the page's header describes is cut to its headline. */
+    private static List<String> violationTexts(RunResult.InvariantRun invariant, RunResult run) {
+        boolean isFirstInHeader = run.failedCheck().equals(Optional.of(invariant));
+        if (!isFirstInHeader) {
+            return invariant.violations();
+        }
+        String headline = invariant.findings().get(0).headline() + SEE_HEADER;
+        return Stream.concat(
+                        Stream.of(headline), invariant.violations().stream().skip(1))
+                .toList();
     }
 }

@@ -39,7 +39,8 @@ public final class Csv {
 
     private static String field(Object value) {
         String raw = text(value);
-        boolean plain = raw.chars().noneMatch(c -> c == ',' || c == '"' || c == '\n' || c == '\r');
-        return plain && raw.equals(raw.strip()) ? raw : '"' + raw.replace("\"", "\"\"") + '"';
+        boolean hasSpecialCharacter = raw.chars().anyMatch(c -> ",\"\n\r".indexOf(c) >= 0);
+        boolean needsQuotes = hasSpecialCharacter || !raw.equals(raw.strip());
+        return needsQuotes ? '"' + raw.replace("\"", "\"\"") + '"' : raw;
     }
 }

@@ -48,7 +48,7 @@ final class EventJson {
      * The record classes of {@link RunEvent}, keyed by event kind. Initialization fails if two classes have the same
      * kind.
      */
-    private static final Map<String, Class<? extends RunEvent>> TYPES = records(RunEvent.class)
+    private static final Map<String, Class<? extends RunEvent>> TYPES = recordTypes(RunEvent.class)
             .filter(type -> type != Untyped.class)
             .collect(Collectors.toUnmodifiableMap(EventJson::kind, type -> type));
 
@@ -86,9 +86,10 @@ final class EventJson {
 
     private EventJson() {}
 
-    private static Stream<Class<? extends RunEvent>> records(Class<? extends RunEvent> type) {
+    private static Stream<Class<? extends RunEvent>> recordTypes(Class<? extends RunEvent> type) {
         return type.isSealed()
-                ? Arrays.stream(type.getPermittedSubclasses()).flatMap(sub -> records(sub.asSubclass(RunEvent.class)))
+                ? Arrays.stream(type.getPermittedSubclasses())
+                        .flatMap(sub -> recordTypes(sub.asSubclass(RunEvent.class)))
                 : Stream.of(type);
     }
 
@@ -147,16 +148,18 @@ final class EventJson {
         var header = Json.bind(location, line, Header.class);
         var type = TYPES.get(header.kind());
         return Optional.ofNullable(type)
-                .flatMap(eventType -> typed(location, line, eventType))
-                .orElseGet(() -> {
-                    var fields = new TreeMap<String, String>();
-                    line.forEachEntry((name, value) -> fields.put(name, value.asText()));
-                    fields.keySet().removeAll(HEADER);
-                    return new Untyped(header.at(), header.kind(), header.node(), fields);
-                });
+                .flatMap(eventType -> bindTyped(location, line, eventType))
+                .orElseGet(() -> bindUntyped(header, line));
     }
 
-    private static Optional<RunEvent> typed(String location, JsonNode line, Class<? extends RunEvent> type) {
+    private static Untyped bindUntyped(Header header, JsonNode line) {
+        var fields = new TreeMap<String, String>();
+        line.forEachEntry((name, value) -> fields.put(name, value.asText()));
+        fields.keySet().removeAll(HEADER);
+        return new Untyped(header.at(), header.kind(), header.node(), fields);
+    }
+
+    private static Optional<RunEvent> bindTyped(String location, JsonNode line, Class<? extends RunEvent> type) {
         try {
             var components = NODES.objectNode();
             for (var component : type.getRecordComponents()) {

@@ -17,12 +17,12 @@ record EventLine(String json) {
 
     private static final List<String> AMOUNT_PREFIXES = List.of("bytes_", "files_");
 
-    private JsonNode entry() {
+    private JsonNode parse() {
         return Json.parse(RunFolder.EVENTS, json);
     }
 
     private EventJson.Header header() {
-        return Json.bind(RunFolder.EVENTS, entry(), EventJson.Header.class);
+        return Json.bind(RunFolder.EVENTS, parse(), EventJson.Header.class);
     }
 
     Duration at() {
@@ -31,15 +31,15 @@ record EventLine(String json) {
 
     Divergence.Line describe() {
         var words = switch (header().kind()) {
-            case EventJson.AT_START -> node("starts");
-            case EventJson.AT_END -> node("ends");
-            default -> LogLine.of(EventJson.event(RunFolder.EVENTS, entry()));
+            case EventJson.AT_START -> describeNode("starts");
+            case EventJson.AT_END -> describeNode("ends");
+            default -> LogLine.of(EventJson.event(RunFolder.EVENTS, parse()));
         };
         return new Divergence.Line(json, words);
     }
 
-    private String node(String verb) {
-        NodeRun node = EventJson.node(RunFolder.EVENTS, entry());
+    private String describeNode(String verb) {
+        NodeRun node = EventJson.node(RunFolder.EVENTS, parse());
         return Amounts.timestamp(at()) + " " + node.node() + " " + verb
                 + (node.up() ? " up, " : " down, ") + node.state() + " with "
                 + Amounts.count(node.tokens().size(), "token") + ", " + Amounts.bytes(node.load());
@@ -63,12 +63,14 @@ record EventLine(String json) {
 
     private SortedMap<String, String> fields() {
         var fields = new TreeMap<String, String>();
-        entry().forEachEntry((name, value) -> fields.put(
-                name,
-                value.isArray()
-                        ? value.valueStream().map(JsonNode::asText).toList().toString()
-                        : value.asText()));
+        parse().forEachEntry((name, value) -> fields.put(name, text(value)));
         return fields;
+    }
+
+    private static String text(JsonNode value) {
+        return value.isArray()
+                ? value.valueStream().map(JsonNode::asText).toList().toString()
+                : value.asText();
     }
 
     /**
@@ -76,11 +78,12 @@ record EventLine(String json) {
      * different numbers.
      */
     String withoutAmounts() {
-        var withoutAmounts = fields();
-        withoutAmounts
-                .keySet()
-                .removeIf(name ->
-                        AMOUNTS.contains(name) || AMOUNT_PREFIXES.stream().anyMatch(name::startsWith));
-        return withoutAmounts.toString();
+        var fields = fields();
+        fields.keySet().removeIf(EventLine::isAmount);
+        return fields.toString();
+    }
+
+    private static boolean isAmount(String field) {
+        return AMOUNTS.contains(field) || AMOUNT_PREFIXES.stream().anyMatch(field::startsWith);
     }
 }

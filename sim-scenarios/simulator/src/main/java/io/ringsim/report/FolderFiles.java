@@ -25,10 +25,16 @@ import java.util.stream.Stream;
 /** File operations on a run folder. Every I/O error is reported as a {@link RunFolderException}. */
 public final class FolderFiles {
     static final String LATEST = "latest";
-    private static final int NAME_LENGTH = 100;
-    private static final int SETTINGS_LENGTH = 60;
+    private static final int MAX_NAME_LENGTH = 100;
+    private static final int MAX_SETTINGS_LENGTH = 60;
     private static final int HASH_LENGTH = 10;
-    private static final int LINK_BYTES = 4096;
+    private static final int MAX_LINK_BYTES = 4096;
+
+    private static final int WRITER_BUFFER_CHARS = 1 << 16;
+
+    /** The names that RingSim itself uses next to the directories of scenarios. */
+    private static final Pattern RESERVED_NAME =
+            Pattern.compile("(?i)" + LATEST + "|index\\.html|junit\\.xml|summary\\.md|results\\.json");
 
     private FolderFiles() {}
 
@@ -50,7 +56,7 @@ public final class FolderFiles {
                 .replaceAll("[^a-z0-9_]+", "-");
         String hash = digest(sorted.toString()).substring(0, HASH_LENGTH / 2)
                 + digest(ScenarioWriter.write(scenario.withSeed(0))).substring(0, HASH_LENGTH / 2);
-        return readable.substring(0, Math.min(readable.length(), SETTINGS_LENGTH))
+        return readable.substring(0, Math.min(readable.length(), MAX_SETTINGS_LENGTH))
                         .replaceAll("^-|-$", "") + "-" + hash;
     }
 
@@ -73,15 +79,12 @@ public final class FolderFiles {
     public static String name(String scenario) {
         var safe = new StringBuilder();
         scenario.codePoints()
-                .limit(NAME_LENGTH)
+                .limit(MAX_NAME_LENGTH)
                 .forEach(c -> safe.appendCodePoint(Character.isLetterOrDigit(c) || "-_.+".indexOf(c) >= 0 ? c : '_'));
         if (safe.toString().endsWith(".")) {
             safe.append('_');
         }
-        if (safe.isEmpty()
-                || safe.charAt(0) == '.'
-                || safe.toString().matches("(?i)" + LATEST + "|index\\.html|junit\\.xml|summary\\.md|results\\.json")
-                || !PlatformFiles.isValidOnWindows(safe.toString())) {
+        if (!isUsableName(safe.toString())) {
             safe.insert(0, '_');
         }
         try {
@@ -89,6 +92,11 @@ public final class FolderFiles {
         } catch (InvalidPathException invalid) {
             return safe.toString().replaceAll("[^\\p{ASCII}]", "_");
         }
+    }
+
+    private static boolean isUsableName(String name) {
+        boolean isVisible = !name.isEmpty() && !name.startsWith(".");
+        return isVisible && !RESERVED_NAME.matcher(name).matches() && PlatformFiles.isValidOnWindows(name);
     }
 
     /** Creates the directory and its parents, unless they exist. */
@@ -128,20 +136,25 @@ public final class FolderFiles {
      * @param isKept tests whether a run folder stays
      */
     public static void removeRuns(Path variant, Predicate<Path> isKept) {
-        discard(variant.resolve("experiment.html"));
-        String name = String.valueOf(variant.getFileName());
-        var versions = isVariantName(name)
-                ? children(
-                        variant.resolveSibling(""),
-                        Pattern.quote(name.substring(0, name.length() - HASH_LENGTH / 2)) + "[0-9a-f]+")
-                : List.of(variant);
-        versions.stream()
-                .flatMap(version -> children(version, "-?\\d+").stream())
-                .filter(isKept.negate())
-                .forEach(run -> {
+        deleteQuietly(variant.resolve("experiment.html"));
+        for (Path version : versions(variant)) {
+            for (Path run : children(version, "-?\\d+")) {
+                if (!isKept.test(run)) {
                     createOrClear(run);
-                    discard(run); // fails if the folder has other files
-                });
+                    deleteQuietly(run); // a folder with other files stays
+                }
+            }
+        }
+    }
+
+    /** Returns the directories whose names differ from the variant's only in the hash of the scenario. */
+    private static List<Path> versions(Path variant) {
+        String name = String.valueOf(variant.getFileName());
+        if (!isVariantName(name)) {
+            return List.of(variant);
+        }
+        String settingsPrefix = name.substring(0, name.length() - HASH_LENGTH / 2);
+        return children(variant.resolveSibling(""), Pattern.quote(settingsPrefix) + "[0-9a-f]+");
     }
 
     private static List<Path> children(Path directory, String regex) {
@@ -176,7 +189,7 @@ public final class FolderFiles {
             }
             PlatformFiles.replace(temporary, file);
         } catch (IOException cause) {
-            discard(temporary);
+            deleteQuietly(temporary);
             throw RunFolderException.of(file, cause);
         }
     }
@@ -184,7 +197,7 @@ public final class FolderFiles {
     static BufferedWriter append(Path file) {
         try {
             return new BufferedWriter(
-                    new OutputStreamWriter(Files.newOutputStream(file), StandardCharsets.UTF_8), 1 << 16);
+                    new OutputStreamWriter(Files.newOutputStream(file), StandardCharsets.UTF_8), WRITER_BUFFER_CHARS);
         } catch (IOException cause) {
             throw RunFolderException.of(file, cause);
         }
@@ -196,17 +209,17 @@ public final class FolderFiles {
      */
     public static synchronized void pointLatest(Path base, Path folder) {
         Path target = base.relativize(folder);
-        Path fresh = base.resolve(".latest-" + target.toString().replaceAll("[/\\\\]", "-"));
+        Path newLink = base.resolve(".latest-" + target.toString().replaceAll("[/\\\\]", "-"));
         try {
-            Files.deleteIfExists(fresh);
-            link(fresh, target);
+            Files.deleteIfExists(newLink);
+            createLink(newLink, target);
             Path latest = base.resolve(LATEST);
             if (PlatformFiles.isWindows(base) && Files.isSymbolicLink(latest)) {
                 Files.deleteIfExists(latest); // Windows cannot rename over a link to a directory
             }
-            PlatformFiles.replace(fresh, latest);
+            PlatformFiles.replace(newLink, latest);
         } catch (IOException cause) {
-            discard(fresh);
+            deleteQuietly(newLink);
             throw RunFolderException.of(base.resolve(LATEST), cause);
         }
     }
@@ -216,10 +229,10 @@ public final class FolderFiles {
         Path parent = path.getParent();
         Path file = parent == null ? path : followLatest(parent).resolve(String.valueOf(path.getFileName()));
         try {
-            if (!file.endsWith(LATEST) || !Files.isRegularFile(file) || Files.size(file) > LINK_BYTES) {
+            if (!file.endsWith(LATEST) || !Files.isRegularFile(file) || Files.size(file) > MAX_LINK_BYTES) {
                 return file;
             }
-            String target = Source.text(file, LINK_BYTES).strip();
+            String target = Source.text(file, MAX_LINK_BYTES).strip();
             // A run folder is named after its seed.
             return target.matches(".+/-?\\d+") ? file.resolveSibling(target).normalize() : file;
         } catch (IOException | InvalidPathException notALink) {
@@ -227,7 +240,7 @@ public final class FolderFiles {
         }
     }
 
-    private static void link(Path link, Path target) throws IOException {
+    private static void createLink(Path link, Path target) throws IOException {
         try {
             Files.createSymbolicLink(link, target);
         } catch (UnsupportedOperationException | FileSystemException withoutLinks) {
@@ -249,11 +262,11 @@ public final class FolderFiles {
         return RunFolderException.of(folder, cause);
     }
 
-    private static void discard(Path temporary) {
+    private static void deleteQuietly(Path path) {
         try {
-            Files.deleteIfExists(temporary);
-        } catch (IOException leftBehind) {
-            // The name marks the file as temporary. The caller reports the original write error, which matters more.
+            Files.deleteIfExists(path);
+        } catch (IOException ignored) {
+            // A leftover file is harmless, and this error must not hide one that the caller is about to report.
             return;
         }
     }

@@ -19,40 +19,52 @@ final class Headline {
 
     static Element of(StoredRun stored) {
         var run = stored.result();
-        String sign = switch (run.outcome()) {
+        var summary = scenarioSummary(stored);
+        if (!run.summary().isEmpty()) {
+            summary = summary.add(element("p", "reason").text(capitalised(run.summary())));
+        }
+
+        var expectedViolations = Checks.expectedViolations(run);
+        Element header;
+        if (run.outcome() == RunResult.Verdict.PASSED && !expectedViolations.isEmpty()) {
+            header = verdictPanel("expected", "!", "Expected violation");
+            summary = summary.add(element("p", "reason").text("Violated: " + String.join("; ", expectedViolations)));
+        } else {
+            String verdict = RunJson.word(run.outcome());
+            header = verdictPanel(verdict, sign(run.outcome()), capitalised(verdict));
+        }
+        return header.add(summary)
+                .add(keyFacts(stored))
+                .add(element("div", "glance").add(overviewTables(run)))
+                .add(answer(Answer.brief(run), Answer.otherWarnings(run)));
+    }
+
+    private static Element verdictPanel(String cssClass, String sign, String title) {
+        var icon = element("span").with("aria-hidden", "true").text(sign);
+        return element("header", "panel " + cssClass)
+                .add(element("h1").add(icon).text(" " + title));
+    }
+
+    private static String sign(RunResult.Verdict verdict) {
+        return switch (verdict) {
             case PASSED -> "\u2714";
             case FAILED -> "\u2718";
             default -> "?";
         };
-        var scenarioSummary = scenarioSummary(stored);
-        if (!run.summary().isEmpty()) {
-            scenarioSummary = scenarioSummary.add(element("p", "reason").text(capitalised(run.summary())));
-        }
-        var expected = Checks.expectedViolations(run);
-        boolean isExpected = run.outcome() == RunResult.Verdict.PASSED && !expected.isEmpty();
-        if (isExpected) {
-            scenarioSummary =
-                    scenarioSummary.add(element("p", "reason").text("Violated: " + String.join("; ", expected)));
-        }
-        long moved = stored.recording().sessions().stream()
-                .mapToLong(session -> session.moved())
-                .sum();
-        return element("header", "panel " + (isExpected ? "expected" : RunJson.word(run.outcome())))
-                .add(element("h1")
-                        .add(element("span").with("aria-hidden", "true").text(isExpected ? "!" : sign))
-                        .text(" " + (isExpected ? "Expected violation" : capitalised(RunJson.word(run.outcome())))))
-                .add(scenarioSummary)
-                .add(element("dl", "num")
-                        .add(fact("Seed", element("dd").text(run.seed())))
-                        .add(fact(
-                                "Virtual time",
-                                element("dd").with("id", "length").text(Amounts.duration(run.virtualTime()))))
-                        .add(fact("Streamed", element("dd").with("id", "moved").text(Amounts.bytes(moved)))))
-                .add(element("div", "glance").add(glance(run)))
-                .add(answer(Answer.brief(run), Answer.otherWarnings(run)));
     }
 
-    private static List<Element> glance(RunResult run) {
+    private static Element keyFacts(StoredRun stored) {
+        var run = stored.result();
+        long streamedBytes = stored.recording().sessions().stream()
+                .mapToLong(session -> session.moved())
+                .sum();
+        return element("dl", "num")
+                .add(fact("Seed", element("dd").text(run.seed())))
+                .add(fact("Virtual time", element("dd").with("id", "length").text(Amounts.duration(run.virtualTime()))))
+                .add(fact("Streamed", element("dd").with("id", "moved").text(Amounts.bytes(streamedBytes))));
+    }
+
+    private static List<Element> overviewTables(RunResult run) {
         var expectations = DataTable.of(Answer.expectations(run))
                 .text("Expectation", RunResult.ExpectationRun::name)
                 .text("Result", check -> check.status().toString())

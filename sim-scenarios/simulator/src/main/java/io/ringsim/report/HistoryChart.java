@@ -20,37 +20,45 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Draws the history of a key as SVG. Each replica has a lane, whose bars show what the replica holds; equal data has the
  * same colour in all lanes. The symbols above the bars are the replica's events.
  */
 final class HistoryChart {
+    // Positions and sizes are in SVG user units.
     private static final int WIDTH = 1300;
     private static final int LEFT = 64;
     private static final int RIGHT = WIDTH - 16;
-    private static final int AXIS = 24;
-    private static final int FAULT_ROW = 18;
-    private static final int LANE = 58;
-    private static final int BAR = 24;
-    private static final double CHARACTER = 7.2;
+    private static final int AXIS_HEIGHT = 24;
+    private static final int INTERVAL_HEIGHT = 18;
+    private static final int LANE_HEIGHT = 58;
+    private static final int BAR_HEIGHT = 24;
+    private static final double CHARACTER_WIDTH = 7.2;
     private static final double GOLDEN_ANGLE = 137.508;
     private static final int TICKS_MAX = 12;
+    private static final List<Integer> TICK_STEPS_SECONDS =
+            List.of(1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1_200, 1_800, 3_600);
+
+    // The distances of the two rows of symbols above a bar. Reads and hints are in the upper row.
+    private static final int LOWER_ROW = 3;
+    private static final int UPPER_ROW = 15;
+
+    /** Equal symbols within this distance would overlap, so only the first is drawn. */
+    private static final int SYMBOL_SLOT_WIDTH = 3;
 
     /** The symbol of each kind of event that is drawn in a lane. The table shows the other kinds. */
-    private static final Map<Kind, String> SYMBOLS = Stream.of(
-                    Map.entry(Kind.LOGGED, "\u25cf"),
-                    Map.entry(Kind.FLUSHED, "\u25bc"),
-                    Map.entry(Kind.COMPACTED, "\u25a0"),
-                    Map.entry(Kind.HINTED, "h"),
-                    Map.entry(Kind.STREAMED, "\u25b6"),
-                    Map.entry(Kind.REPAIRED, "+"),
-                    Map.entry(Kind.READ, "\u25cb"),
-                    Map.entry(Kind.LOST, "\u2718"),
-                    Map.entry(Kind.CLEANED, "c"),
-                    Map.entry(Kind.REJECTED, "!"))
-            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (first, second) -> first, TreeMap::new));
+    private static final Map<Kind, String> SYMBOLS = new TreeMap<>(Map.of(
+            Kind.LOGGED, "\u25cf",
+            Kind.FLUSHED, "\u25bc",
+            Kind.COMPACTED, "\u25a0",
+            Kind.HINTED, "h",
+            Kind.STREAMED, "\u25b6",
+            Kind.REPAIRED, "+",
+            Kind.READ, "\u25cb",
+            Kind.LOST, "\u2718",
+            Kind.CLEANED, "c",
+            Kind.REJECTED, "!"));
 
     /** A fault or an operation. */
     private record Interval(Duration from, Duration until, String text, String style) {}
@@ -82,20 +90,18 @@ final class HistoryChart {
     }
 
     private Element draw() {
-        int top = AXIS + FAULT_ROW * intervals() + 4;
-        int height = top + LANE * history.nodes().size();
-        axis(height);
+        int intervalRows = drawIntervals();
+        int top = AXIS_HEIGHT + INTERVAL_HEIGHT * intervalRows + 4;
+        int height = top + LANE_HEIGHT * history.nodes().size();
+        drawAxis(height);
         for (int lane = 0; lane < history.nodes().size(); lane++) {
-            lane(history.nodes().get(lane), top + lane * LANE);
+            drawLane(history.nodes().get(lane), top + lane * LANE_HEIGHT);
         }
         history.events().stream()
                 .filter(event -> event.event() == Kind.FAILED)
                 .findFirst()
-                .ifPresent(failure -> {
-                    shapes.add(line(x(failure.at()), AXIS, height, "failure"));
-                    shapes.add(text(x(failure.at()), height + 14, "check fails", "faulty")
-                            .with("text-anchor", "middle"));
-                });
+                .ifPresent(failure -> drawFailure(x(failure.at()), height));
+
         return element("svg")
                 .with("viewBox", "0 0 " + WIDTH + " " + (height + 20))
                 .with("role", "img")
@@ -103,28 +109,34 @@ final class HistoryChart {
                 .add(shapes);
     }
 
-    private void axis(int height) {
-        long step = Stream.of(1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1_200, 1_800, 3_600)
+    private void drawFailure(double x, int height) {
+        shapes.add(line(x, AXIS_HEIGHT, height, "failure"));
+        shapes.add(text(x, height + 14, "check fails", "faulty").with("text-anchor", "middle"));
+    }
+
+    private void drawAxis(int height) {
+        long step = TICK_STEPS_SECONDS.stream()
                 .mapToLong(Integer::longValue)
                 .filter(seconds -> end.toSeconds() / seconds < TICKS_MAX)
                 .findFirst()
                 .orElse((end.toHours() / TICKS_MAX + 1) * 3_600);
         var grid = new ArrayList<Element>();
         for (var tick = Duration.ZERO; tick.compareTo(end) <= 0; tick = tick.plusSeconds(step)) {
-            grid.add(line(x(tick), AXIS - 6, height, "grid"));
-            grid.add(text(x(tick), AXIS - 10, Amounts.duration(tick), "soft").with("text-anchor", "middle"));
+            grid.add(line(x(tick), AXIS_HEIGHT - 6, height, "grid"));
+            grid.add(text(x(tick), AXIS_HEIGHT - 10, Amounts.duration(tick), "soft")
+                    .with("text-anchor", "middle"));
         }
-        shapes.addAll(0, grid);
+        shapes.addAll(0, grid); // behind the intervals
     }
 
     /** Draws the faults and operations, each in the first row in which it fits, and returns the number of rows. */
-    private int intervals() {
+    private int drawIntervals() {
         var rowEnds = new ArrayList<Double>();
         for (var interval : faultsAndOperations()) {
             double from = x(interval.from());
             double until = Math.max(from + 2, x(interval.until()));
             double label =
-                    Math.min(from + 4, RIGHT - CHARACTER * interval.text().length());
+                    Math.min(from + 4, RIGHT - CHARACTER_WIDTH * interval.text().length());
             int row = 0;
             while (row < rowEnds.size() && rowEnds.get(row) > Math.min(from, label)) {
                 row++;
@@ -132,9 +144,11 @@ final class HistoryChart {
             if (row == rowEnds.size()) {
                 rowEnds.add(0.0);
             }
-            rowEnds.set(row, Math.max(until, label + CHARACTER * interval.text().length()));
-            int y = AXIS + row * FAULT_ROW;
-            shapes.add(box(from, y, until - from, FAULT_ROW - 2, interval.style()));
+            rowEnds.set(
+                    row,
+                    Math.max(until, label + CHARACTER_WIDTH * interval.text().length()));
+            int y = AXIS_HEIGHT + row * INTERVAL_HEIGHT;
+            shapes.add(box(from, y, until - from, INTERVAL_HEIGHT - 2, interval.style()));
             shapes.add(text(label, y + 12, interval.text(), "name"));
         }
         return rowEnds.size();
@@ -143,7 +157,8 @@ final class HistoryChart {
     private List<Interval> faultsAndOperations() {
         var intervals = new ArrayList<Interval>();
         for (var event : history.events()) {
-            if (event.until().isPresent() || (event.event() == Kind.FAULT && !event.has(Mark.FAULT_ENDED))) {
+            boolean isFaultStart = event.event() == Kind.FAULT && !event.has(Mark.FAULT_ENDED);
+            if (event.until().isPresent() || isFaultStart) {
                 String text = event.node().map(node -> node + ": ").orElse("") + event.detail();
                 intervals.add(new Interval(
                         event.at(),
@@ -155,45 +170,55 @@ final class HistoryChart {
         return intervals;
     }
 
-    private void lane(NodeId node, int top) {
-        int bar = top + LANE - BAR - 8;
-        shapes.add(text(4, bar + 17, node.value(), history.location().replicas().contains(node) ? "replica" : "soft"));
+    private void drawLane(NodeId node, int top) {
+        int barTop = top + LANE_HEIGHT - BAR_HEIGHT - 8;
+        shapes.add(
+                text(4, barTop + 17, node.value(), history.location().replicas().contains(node) ? "replica" : "soft"));
+
         var nodeEvents = history.events().stream()
                 .filter(event -> event.node().equals(Optional.of(node)))
                 .toList();
-        String holds = StoredValues.NOTHING;
-        var since = Duration.ZERO;
-        for (var event : nodeEvents) {
-            if (event.holds().isPresent() && !event.holds().get().equals(holds)) {
-                bar(bar, since, event.at(), holds);
-                holds = event.holds().get();
-                since = event.at();
-            }
-        }
-        bar(bar, since, end, holds);
-        symbols(nodeEvents, bar);
-        annotate(nodeEvents, Mark.TOMBSTONE_PURGED, bar - 3, "tombstone purged");
-        annotate(nodeEvents, Mark.TOMBSTONE_OMITTED, bar - 15, "read omits the expired tombstone");
+        drawBars(nodeEvents, barTop);
+        drawSymbols(nodeEvents, barTop);
+        annotate(nodeEvents, Mark.TOMBSTONE_PURGED, barTop - LOWER_ROW, "tombstone purged");
+        annotate(nodeEvents, Mark.TOMBSTONE_OMITTED, barTop - UPPER_ROW, "read omits the expired tombstone");
     }
 
-    private void symbols(List<Entry> events, int bar) {
-        var drawn = new TreeSet<String>();
+    /** Draws one bar for each period in which the replica's data does not change. */
+    private void drawBars(List<Entry> events, int barTop) {
+        String content = StoredValues.NOTHING;
+        Duration start = Duration.ZERO;
         for (var event : events) {
-            // Reads and hints have their own row. Of several equal symbols in one place only the first is visible.
+            String newContent = event.holds().orElse(content);
+            if (!newContent.equals(content)) {
+                drawBar(barTop, start, event.at(), content);
+                content = newContent;
+                start = event.at();
+            }
+        }
+        drawBar(barTop, start, end, content);
+    }
+
+    private void drawSymbols(List<Entry> events, int barTop) {
+        var occupiedSlots = new TreeSet<String>();
+        for (var event : events) {
             String symbol = SYMBOLS.get(event.event());
-            if (symbol != null && drawn.add(symbol + Math.round(x(event.at()) / 3))) {
-                boolean isLoss = event.event() == Kind.LOST
-                        || event.has(Mark.TOMBSTONE_PURGED)
-                        || event.has(Mark.TOMBSTONE_OMITTED);
-                shapes.add(text(
-                                x(event.at()),
-                                bar - (event.event() == Kind.READ || event.event() == Kind.HINTED ? 15 : 3),
-                                symbol,
-                                isLoss ? "faulty" : "symbol")
+            if (symbol == null) {
+                continue;
+            }
+            boolean isFirstInSlot = occupiedSlots.add(symbol + Math.round(x(event.at()) / SYMBOL_SLOT_WIDTH));
+            if (isFirstInSlot) {
+                boolean isInUpperRow = event.event() == Kind.READ || event.event() == Kind.HINTED;
+                int y = barTop - (isInUpperRow ? UPPER_ROW : LOWER_ROW);
+                shapes.add(text(x(event.at()), y, symbol, isLoss(event) ? "faulty" : "symbol")
                         .with("text-anchor", "middle")
                         .add(title(describe(event))));
             }
         }
+    }
+
+    private static boolean isLoss(Entry event) {
+        return event.event() == Kind.LOST || event.has(Mark.TOMBSTONE_PURGED) || event.has(Mark.TOMBSTONE_OMITTED);
     }
 
     /** Writes a label to the left of the last event with the given mark. */
@@ -205,7 +230,7 @@ final class HistoryChart {
                         text(x(event.at()) - 8, y, label, "faulty halo").with("text-anchor", "end")));
     }
 
-    private void bar(int y, Duration from, Duration until, String holds) {
+    private void drawBar(int y, Duration from, Duration until, String holds) {
         double width = x(until) - x(from);
         if (from.equals(until)) {
             return;
@@ -215,14 +240,17 @@ final class HistoryChart {
             case StoredValues.DELETED -> "tombstone";
             default -> "value";
         };
-        var box = box(x(from), y, Math.max(width, 0.5), BAR, style)
+        var box = box(x(from), y, Math.max(width, 0.5), BAR_HEIGHT, style)
                 .add(title(holds + ", from " + Amounts.timestamp(from)));
         shapes.add(style.equals("value") ? box.with("fill", colour(holds)) : box);
-        int room = (int) ((width - 6) / CHARACTER);
-        String label = holds.length() <= room ? holds : holds.replaceFirst("^value ", "");
-        if (label.length() <= room || room > 8) {
+        int maxCharacters = (int) ((width - 6) / CHARACTER_WIDTH);
+        String label = holds.length() <= maxCharacters ? holds : holds.replaceFirst("^value ", "");
+        if (label.length() <= maxCharacters || maxCharacters > 8) {
             shapes.add(text(
-                    x(from) + 4, y + 17, HtmlParts.shortened(label, room), style.equals("value") ? "dark" : "name"));
+                    x(from) + 4,
+                    y + 17,
+                    HtmlParts.shortened(label, maxCharacters),
+                    style.equals("value") ? "dark" : "name"));
         }
     }
 

@@ -28,24 +28,23 @@ public final class HistorySection {
         var failure =
                 events.stream().filter(event -> event.event() == Kind.FAILED).findFirst();
         int end = failure.map(events::indexOf).orElse(events.size());
-        var shown = events.subList(Math.max(0, end - ROWS_MAX), end);
-        String caption = (shown.size() == end ? "All " : "The last ") + Amounts.count(shown.size(), "event")
-                + " before the failure";
+        var recentEvents = events.subList(Math.max(0, end - ROWS_MAX), end);
+        String caption = (recentEvents.size() == end ? "All " : "The last ")
+                + Amounts.count(recentEvents.size(), "event") + " before the failure";
+        var explainingEvents =
+                events.stream().filter(event -> event.focus().isPresent()).toList();
+
         return List.of(
                 element("p", "bad")
                         .text(run.outcome() == RunResult.Verdict.PASSED ? "Fails as expected: " : "")
                         .text(headline(history, run)),
                 element("div", "wide").add(HistoryChart.of(history)),
                 HistoryChart.legend(),
-                table(
-                        "The events that explain the failure: " + KeyHistory.LEGEND,
-                        events.stream()
-                                .filter(event -> event.focus().isPresent())
-                                .toList()),
+                table("The events that explain the failure: " + KeyHistory.LEGEND, explainingEvents),
                 element("details")
                         .add(
                                 element("summary").text(caption),
-                                element("div", "events").add(table(caption, shown))),
+                                element("div", "events").add(table(caption, recentEvents))),
                 element("p", "replay")
                         .text("All " + Amounts.count(events.size(), "event") + " as text: ")
                         .add(element("code").text(command + " --all")));

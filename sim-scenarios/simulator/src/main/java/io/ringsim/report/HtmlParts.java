@@ -23,12 +23,12 @@ final class HtmlParts {
     }
 
     /** Returns a result with a tick or a cross in front, so that the result is not conveyed by colour alone. */
-    static Element verdict(boolean good, String word) {
-        return element("span", good ? "good" : "bad").text((good ? "\u2714 " : "\u2718 ") + word);
+    static Element verdict(boolean isGood, String word) {
+        return element("span", isGood ? "good" : "bad").text((isGood ? "\u2714 " : "\u2718 ") + word);
     }
 
-    static Element verdictCell(boolean good, String word) {
-        return element("td").add(verdict(good, word));
+    static Element verdictCell(boolean isGood, String word) {
+        return element("td").add(verdict(isGood, word));
     }
 
     static String shortened(String text, int length) {

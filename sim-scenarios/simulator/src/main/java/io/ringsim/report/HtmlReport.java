@@ -25,25 +25,25 @@ final class HtmlReport {
     }
 
     private final StoredRun stored;
-    private final boolean inFolder;
+    private final boolean isInFolder;
     private final RunResult run;
     private final List<NodeTable.Row> nodes;
 
-    private HtmlReport(StoredRun stored, boolean inFolder) {
+    private HtmlReport(StoredRun stored, boolean isInFolder) {
         this.stored = stored;
-        this.inFolder = inFolder;
+        this.isInFolder = isInFolder;
         this.run = stored.result();
         this.nodes = NodeTable.rows(stored.before(), run.nodes());
     }
 
-    /** Returns the report. If {@code inFolder} is true, the report links to the other files of the run folder. */
-    static String of(StoredRun run, boolean inFolder) {
-        return of(run, run.keyHistory(), inFolder);
+    /** Returns the report. If {@code isInFolder} is true, the report links to the other files of the run folder. */
+    static String of(StoredRun run, boolean isInFolder) {
+        return of(run, run.keyHistory(), isInFolder);
     }
 
     /** Returns the report without reading the run folder, which {@link Json} cannot do with every version of Jackson. */
-    static String of(StoredRun run, Optional<KeyHistory> keyHistory, boolean inFolder) {
-        return new HtmlReport(run, inFolder).page(keyHistory);
+    static String of(StoredRun run, Optional<KeyHistory> keyHistory, boolean isInFolder) {
+        return new HtmlReport(run, isInFolder).page(keyHistory);
     }
 
     /** Returns the page for a run in progress, which receives updates from the server. */
@@ -66,6 +66,35 @@ final class HtmlReport {
     }
 
     private String page(Optional<KeyHistory> keyHistory) {
+        boolean hasPlayer = !nodes.isEmpty();
+        var main = hasPlayer
+                ? element("main")
+                        .add(new Markup.Verbatim(Player.HTML), element("div").add(sections()))
+                : element("main").add(sections());
+
+        var body = new ArrayList<Element>();
+        body.add(Headline.of(stored));
+        keyHistory.map(this::historySection).ifPresent(body::add);
+        body.add(main);
+        if (isInFolder) {
+            body.add(footer());
+        }
+
+        var title = run.scenario() + ", seed " + run.seed() + ": " + RunJson.word(run.outcome());
+        if (!hasPlayer) {
+            return HtmlPage.of(title, Player.CSS, body);
+        }
+        body.add(data(PlayJson.of(stored)));
+        return HtmlPage.withCharts(title, Player.CSS, body, Player.SCRIPT);
+    }
+
+    private Element historySection(KeyHistory history) {
+        String heading = "History of "
+                + history.location().key().map(key -> "key " + key).orElse("a range");
+        return section("history", heading, HistorySection.of(history, run, StoredRun.explain(stored.folder())));
+    }
+
+    private List<Element> sections() {
         var sections = new ArrayList<Element>();
         run.clients()
                 .ifPresent(clients ->
@@ -92,30 +121,7 @@ final class HtmlReport {
                 "identity",
                 "Run details",
                 List.of(Headline.answer(Answer.of(run), List.of()), Headline.identity(stored))));
-        var title = run.scenario() + ", seed " + run.seed() + ": " + RunJson.word(run.outcome());
-        boolean hasPlayer = !nodes.isEmpty();
-        var body = new ArrayList<Element>();
-        body.add(Headline.of(stored));
-        keyHistory.ifPresent(history -> body.add(section(
-                "history",
-                "History of "
-                        + history.location().key().map(key -> "key " + key).orElse("a range"),
-                HistorySection.of(history, run, StoredRun.explain(stored.folder())))));
-        if (hasPlayer) {
-            body.add(element("main")
-                    .add(new Markup.Verbatim(Player.HTML), element("div").add(sections)));
-        } else {
-            body.add(element("main").add(sections));
-        }
-        if (inFolder) {
-            body.add(footer());
-        }
-        String css = Player.CSS;
-        if (!hasPlayer) {
-            return HtmlPage.of(title, css, body);
-        }
-        body.add(data(PlayJson.of(stored)));
-        return HtmlPage.withCharts(title, css, body, Player.SCRIPT);
+        return sections;
     }
 
     private static Element section(String id, String heading, List<? extends Markup> content) {

@@ -64,17 +64,17 @@ import java.util.function.Function;
  * <p>Loading this class loads jackson-databind, so code that prints only text should not call it.
  */
 public final class Json {
-    private static final String RESTORE = "restore the file, or run the scenario again";
+    private static final String RESTORE_ADVICE = "restore the file, or run the scenario again";
 
-    private static final List<Map.Entry<Class<?>, String>> EXPECTED = List.of(
-            Map.entry(String.class, "a string"),
-            Map.entry(int.class, "an integer"),
-            Map.entry(long.class, "an integer"),
-            Map.entry(Long.class, "an integer"),
-            Map.entry(double.class, "a number"),
-            Map.entry(boolean.class, "true or false"),
-            Map.entry(Duration.class, "an ISO-8601 duration"),
-            Map.entry(NodeId.class, "a node name"));
+    private static final Map<Class<?>, String> TYPE_DESCRIPTIONS = Map.of(
+            String.class, "a string",
+            int.class, "an integer",
+            long.class, "an integer",
+            Long.class, "an integer",
+            double.class, "a number",
+            boolean.class, "true or false",
+            Duration.class, "an ISO-8601 duration",
+            NodeId.class, "a node name");
 
     private static final ObjectMapper MAPPER = JsonMapper.builder()
             .addModules(new Jdk8Module(), scalars())
@@ -136,7 +136,7 @@ public final class Json {
      */
     static <T> T bind(String place, JsonNode document, Class<T> type) {
         if (!document.isObject()) {
-            throw RunFolderException.badInput(place, "should be an object", RESTORE);
+            throw RunFolderException.badInput(place, "should be an object", RESTORE_ADVICE);
         }
         try {
             return MAPPER.treeToValue(document, type);
@@ -149,34 +149,31 @@ public final class Json {
     private static RunFolderException bindingError(String file, JsonNode document, JsonProcessingException error) {
         var place = new StringBuilder(file);
         JsonNode value = document;
-        for (var step : error instanceof JsonMappingException mapping
-                ? mapping.getPath()
-                : List.<JsonMappingException.Reference>of()) {
+        List<JsonMappingException.Reference> path =
+                error instanceof JsonMappingException mapping ? mapping.getPath() : List.of();
+        for (var step : path) {
             String field = step.getFieldName();
             value = field == null ? value.path(step.getIndex()) : value.path(field);
             if (field != null && value.isMissingNode()) {
-                return RunFolderException.badInput(place.toString(), "has no \"" + field + "\"", RESTORE);
+                return RunFolderException.badInput(place.toString(), "has no \"" + field + "\"", RESTORE_ADVICE);
             }
             place.append(field == null ? "[" + step.getIndex() + "]" : ": " + field);
         }
+
         String problem = "has an invalid value";
         if (value.isNull()) {
             problem = "should not be null";
         } else if (error instanceof MismatchedInputException mismatch && mismatch.getTargetType() != null) {
-            problem = "should be " + expected(mismatch.getTargetType());
+            problem = "should be " + describe(mismatch.getTargetType());
         }
-        return RunFolderException.badInput(place.toString(), problem, RESTORE);
+        return RunFolderException.badInput(place.toString(), problem, RESTORE_ADVICE);
     }
 
-    private static String expected(Class<?> type) {
+    private static String describe(Class<?> type) {
         if (type.isEnum()) {
             return "one of " + List.of(type.getEnumConstants());
         }
-        return EXPECTED.stream()
-                .filter(expected -> expected.getKey() == type)
-                .map(Map.Entry::getValue)
-                .findFirst()
-                .orElse(Collection.class.isAssignableFrom(type) ? "an array" : "an object");
+        return TYPE_DESCRIPTIONS.getOrDefault(type, Collection.class.isAssignableFrom(type) ? "an array" : "an object");
     }
 
     private static String write(ObjectWriter writer, Object value) {
@@ -226,7 +223,7 @@ public final class Json {
                         place,
                         "exceeds a limit for JSON: "
                                 + tooLarge.getOriginalMessage().replaceFirst(", from `.*`", ""),
-                        RESTORE,
+                        RESTORE_ADVICE,
                         tooLarge);
             } catch (JsonProcessingException malformed) {
                 throw RunFolderException.badInput(

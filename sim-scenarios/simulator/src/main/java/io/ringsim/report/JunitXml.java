@@ -12,11 +12,16 @@ import java.util.stream.Collectors;
 
 /** Formats runs as a JUnit XML report. Each run is one test case, and its time is wall-clock time. */
 public final class JunitXml {
+    private enum CheckSelection {
+        ALL,
+        FAILING
+    }
+
     private JunitXml() {}
 
     /** Returns the report of one run, with all its checks as the output of the test case. */
     static String of(RunResult run) {
-        var checks = element("system-out").text(checks(run, true));
+        var checks = element("system-out").text(checkLines(run, CheckSelection.ALL));
         return document(group(
                 "testsuite",
                 run.scenario(),
@@ -31,7 +36,7 @@ public final class JunitXml {
         }
         String detail = run.endedBy(EarlyEnd.Kind.ERROR)
                 ? run.earlyEnd().orElseThrow().reason()
-                : run.summary() + "\n" + checks(run, false);
+                : run.summary() + "\n" + checkLines(run, CheckSelection.FAILING);
         return test.add(element(run.outcome() == RunResult.Verdict.FAILED ? "failure" : "error")
                         .with("message", run.summary())
                         .text(detail + footer))
@@ -65,20 +70,21 @@ public final class JunitXml {
         return text.toString();
     }
 
-    /** Returns one line for each check that fails the run, or for every check and tolerated anomaly. */
-    private static String checks(RunResult run, boolean listsAll) {
+    /** Returns one line for each selected check, and for each anomaly that such a check tolerated. */
+    private static String checkLines(RunResult run, CheckSelection selection) {
         var text = new StringBuilder();
-        run.expectations().stream()
-                .filter(expectation -> listsAll || expectation.failsRun())
-                .forEach(expectation -> text.append(
-                        expectation.name() + ": " + expectation.status() + ": " + expectation.detail() + "\n"));
-        run.invariants().stream()
-                .filter(invariant -> listsAll || invariant.failsRun())
-                .forEach(invariant -> {
-                    text.append(invariant.name() + ": " + CheckText.status(invariant) + ": "
-                            + CheckText.detail(invariant) + "\n");
-                    CheckText.tolerated(invariant).forEach(line -> text.append(line.indent(2)));
-                });
+        for (var expectation : run.expectations()) {
+            if (selection == CheckSelection.ALL || expectation.failsRun()) {
+                text.append(expectation.name() + ": " + expectation.status() + ": " + expectation.detail() + "\n");
+            }
+        }
+        for (var invariant : run.invariants()) {
+            if (selection == CheckSelection.ALL || invariant.failsRun()) {
+                text.append(invariant.name() + ": " + CheckText.status(invariant) + ": " + CheckText.detail(invariant)
+                        + "\n");
+                CheckText.tolerated(invariant).forEach(line -> text.append(line.indent(2)));
+            }
+        }
         return text.toString();
     }
 

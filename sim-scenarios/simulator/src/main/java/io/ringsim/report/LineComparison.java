@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 /** Compares the events of two runs line by line, up to the first difference. */
 final class LineComparison {
     /** The number of events shown as context before the first difference. */
-    private static final int SHOWN_BEFORE = 5;
+    private static final int CONTEXT_LINES = 5;
 
     private final BiPredicate<String, String> matcher;
-    private final Deque<String> before = new ArrayDeque<>();
+    private final Deque<String> context = new ArrayDeque<>();
     private long count;
     private Optional<Divergence> found = Optional.empty();
 
@@ -31,9 +31,9 @@ final class LineComparison {
         }
         if (first != null && second != null && matcher.test(first, second)) {
             count++;
-            before.addLast(first);
-            if (before.size() > SHOWN_BEFORE) {
-                before.removeFirst();
+            context.addLast(first);
+            if (context.size() > CONTEXT_LINES) {
+                context.removeFirst();
             }
             return true;
         }
@@ -46,7 +46,7 @@ final class LineComparison {
         var secondLine = second.map(EventLine::new);
         return new Divergence(
                 count,
-                before.stream().map(line -> new EventLine(line).describe()).toList(),
+                context.stream().map(line -> new EventLine(line).describe()).toList(),
                 firstLine.map(EventLine::describe),
                 secondLine.map(EventLine::describe),
                 firstLine.flatMap(line -> secondLine.map(line::differences)).orElse(List.of()));

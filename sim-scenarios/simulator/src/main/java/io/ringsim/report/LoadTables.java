@@ -25,20 +25,20 @@ public final class LoadTables {
     /** Returns a table with the total and the given groups. */
     public static DataTable<ClientRow> clients(RequestStats total, List<RequestGroup> groups) {
         var rows = new ArrayList<>(List.of(new ClientRow("all", total, false)));
-        String previous = "";
+        String previousBlock = "";
         for (var group : groups) {
             String block =
                     group.by().isPhase() ? "step " + group.name() : group.by().word();
-            rows.add(new ClientRow(group.label(), group.stats(), !block.equals(previous)));
-            previous = block;
+            rows.add(new ClientRow(group.label(), group.stats(), !block.equals(previousBlock)));
+            previousBlock = block;
         }
         return DataTable.of(rows)
                 .text("Clients", ClientRow::label)
                 .count("Requests", row -> row.stats().count())
                 .count("Failed", row -> row.stats().failed())
-                .html(LoadTables::failures)
+                .html(LoadTables::failureCell)
                 .percentage("Error rate", row -> row.stats().errorRate())
-                .html(LoadTables::failures)
+                .html(LoadTables::failureCell)
                 .count("Retries", row -> row.stats().retries())
                 .duration("Mean", row -> row.stats().mean())
                 .duration("p50", row -> row.stats().p50())
@@ -56,7 +56,7 @@ public final class LoadTables {
                 row -> row.startsBlock() ? "first" : "");
     }
 
-    private static Element failures(ClientRow row, String text) {
+    private static Element failureCell(ClientRow row, String text) {
         return element("td", row.stats().failed() > 0 ? "number bad" : "number").text(text);
     }
 

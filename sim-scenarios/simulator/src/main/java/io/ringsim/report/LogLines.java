@@ -23,64 +23,75 @@ final class LogLines {
     private static final int NAMES_MAX = 5;
 
     /** The same mark of one peer by several nodes. */
-    private record Marks(NodeId peer, boolean up, SortedMap<NodeId, Duration> observers) {}
+    private record Marks(NodeId peer, boolean isUp, SortedMap<NodeId, Duration> observers) {}
 
     /** An event, with the marks that it was the first to make. */
-    private record Held(RunEvent event, List<Marks> marks) {}
+    private record PendingLine(RunEvent event, List<Marks> marks) {}
 
-    private final Consumer<String> out;
-    private final Deque<Held> held = new ArrayDeque<>();
-    private final Map<NodeId, Marks> open = new TreeMap<>();
+    private final Consumer<String> output;
+    private final Deque<PendingLine> pendingLines = new ArrayDeque<>();
 
-    LogLines(Consumer<String> out) {
-        this.out = out;
+    /** For each peer, the unwritten marks that further observers can still join. */
+    private final Map<NodeId, Marks> openMarks = new TreeMap<>();
+
+    LogLines(Consumer<String> output) {
+        this.output = output;
     }
 
     void add(RunEvent event) {
-        while (!held.isEmpty() && held.getFirst().event().at().plus(WINDOW).compareTo(event.at()) < 0) {
-            write(held.removeFirst());
-        }
-        var first = new ArrayList<Marks>();
-        if (event instanceof RunEvent.LivenessChanged changed) {
-            boolean up = changed.down().isEmpty();
-            for (var peer : up ? changed.up() : changed.down()) {
-                var marks = open.get(peer);
-                if (marks == null || marks.up() != up) {
-                    marks = new Marks(peer, up, new TreeMap<>());
-                    open.put(peer, marks);
-                    first.add(marks);
-                }
-                marks.observers().put(changed.node(), changed.at());
-            }
-        }
+        flushBefore(event.at().minus(WINDOW));
+
+        List<Marks> newMarks = event instanceof RunEvent.LivenessChanged change ? recordMarks(change) : List.of();
         if (LogLine.isLogged(event)) {
-            held.add(new Held(event, first));
+            pendingLines.add(new PendingLine(event, newMarks));
         }
-        if (open.isEmpty()) {
+        if (openMarks.isEmpty()) {
             flush();
+        }
+    }
+
+    /** Adds the observer to the open marks of each peer. Returns the marks that this event opened. */
+    private List<Marks> recordMarks(RunEvent.LivenessChanged change) {
+        var newMarks = new ArrayList<Marks>();
+        boolean isUp = change.down().isEmpty();
+        for (var peer : isUp ? change.up() : change.down()) {
+            var marks = openMarks.get(peer);
+            if (marks == null || marks.isUp() != isUp) {
+                marks = new Marks(peer, isUp, new TreeMap<>());
+                openMarks.put(peer, marks);
+                newMarks.add(marks);
+            }
+            marks.observers().put(change.node(), change.at());
+        }
+        return newMarks;
+    }
+
+    private void flushBefore(Duration time) {
+        while (!pendingLines.isEmpty() && pendingLines.getFirst().event().at().compareTo(time) < 0) {
+            write(pendingLines.removeFirst());
         }
     }
 
     /** Writes all lines that are held back. */
     void flush() {
-        while (!held.isEmpty()) {
-            write(held.removeFirst());
+        while (!pendingLines.isEmpty()) {
+            write(pendingLines.removeFirst());
         }
     }
 
-    private void write(Held line) {
+    private void write(PendingLine line) {
         if (!(line.event() instanceof RunEvent.LivenessChanged)) {
-            out.accept(LogLine.of(line.event()));
+            output.accept(LogLine.of(line.event()));
         }
         for (var marks : line.marks()) {
-            open.remove(marks.peer(), marks);
-            out.accept(Amounts.timestamp(line.event().at()) + " " + describe(marks));
+            openMarks.remove(marks.peer(), marks);
+            output.accept(Amounts.timestamp(line.event().at()) + " " + describe(marks));
         }
     }
 
     private static String describe(Marks marks) {
         var nodes = marks.observers().keySet().stream().map(NodeId::value).toList();
-        var state = marks.up() ? " up" : " down";
+        var state = marks.isUp() ? " up" : " down";
         if (nodes.size() == 1) {
             return nodes.get(0) + " marks " + marks.peer() + state;
         }

@@ -103,13 +103,13 @@ public sealed interface Markup {
                 case '"' -> out.append("&quot;");
                 case '\'' -> out.append("&#39;");
                 case '\n', '\r', '\t' -> out.append("&#").append(c).append(';');
-                default -> out.appendCodePoint(isXml(c) ? c : '\uFFFD');
+                default -> out.appendCodePoint(isXmlCharacter(c) ? c : '\uFFFD');
             }
         }
     }
 
     /** Returns whether XML 1.0 allows the character. */
-    private static boolean isXml(int c) {
+    private static boolean isXmlCharacter(int c) {
         return (c >= 0x20 && c <= 0xD7FF) || (c >= 0xE000 && c <= 0xFFFD) || c >= 0x10000;
     }
 }

@@ -19,9 +19,10 @@ import java.util.stream.Stream;
  *     list of a metric that was always 0 is empty
  */
 record NodeGrid(List<Long> edges, SortedMap<String, List<List<Long>>> nodes) {
-    private static final int CELLS = 30_000;
+    private static final int CELLS_MAX = 30_000;
     private static final int INTERVALS_MIN = 40;
     private static final int INTERVALS_MAX = 400;
+    private static final long MIN_WIDTH_MILLIS = 100;
 
     /** The values of a node's metrics from a time in milliseconds until its next sample. */
     private record Sample(NodeId node, long start, List<Long> values) {}
@@ -48,54 +49,65 @@ record NodeGrid(List<Long> edges, SortedMap<String, List<List<Long>>> nodes) {
                 end);
     }
 
-    private static NodeGrid of(List<Sample> events, long end) {
-        var byNode = events.stream()
-                .collect(Collectors.groupingBy(event -> event.node().value(), TreeMap::new, Collectors.toList()));
-        int limit = Math.min(INTERVALS_MAX, Math.max(INTERVALS_MIN, CELLS / Math.max(1, byNode.size())));
-        var changes = Stream.concat(Stream.of(0L, end), events.stream().map(Sample::start))
+    private static NodeGrid of(List<Sample> samples, long end) {
+        var samplesByNode = samples.stream()
+                .collect(Collectors.groupingBy(sample -> sample.node().value(), TreeMap::new, Collectors.toList()));
+        int maxIntervals =
+                Math.min(INTERVALS_MAX, Math.max(INTERVALS_MIN, CELLS_MAX / Math.max(1, samplesByNode.size())));
+        List<Long> edges = chooseEdges(samples, end, maxIntervals);
+
+        var nodes = new TreeMap<String, List<List<Long>>>();
+        samplesByNode.forEach((node, nodeSamples) -> nodes.put(node, peaksByMetric(nodeSamples, edges)));
+        return new NodeGrid(edges, nodes);
+    }
+
+    /** Starts with an interval for each sample, and merges ever wider intervals until at most {@code maxIntervals} remain. */
+    private static List<Long> chooseEdges(List<Sample> samples, long end, int maxIntervals) {
+        var times = Stream.concat(Stream.of(0L, end), samples.stream().map(Sample::start))
                 .filter(time -> time <= end)
                 .distinct()
                 .sorted()
                 .toList();
-        var edges = Stream.iterate(100L, width -> width * 3 / 2)
-                .map(width -> thin(changes, width))
-                .filter(kept -> kept.size() <= limit + 1)
-                .findFirst()
-                .orElseThrow();
-        var nodes = new TreeMap<String, List<List<Long>>>();
-        byNode.forEach((node, nodeSeries) -> nodes.put(
-                node,
-                IntStream.range(0, nodeSeries.get(0).values().size())
-                        .mapToObj(metric -> peaks(nodeSeries, metric, edges))
-                        .toList()));
-        return new NodeGrid(edges, nodes);
+        for (long width = MIN_WIDTH_MILLIS; ; width = width * 3 / 2) {
+            List<Long> edges = mergeShortIntervals(times, width);
+            if (edges.size() <= maxIntervals + 1) {
+                return edges;
+            }
+        }
     }
 
     /** Merges short intervals up to the given width. A long interval keeps its start, so it does not prolong a burst before it. */
-    private static List<Long> thin(List<Long> times, long width) {
-        var kept = new ArrayList<Long>();
+    private static List<Long> mergeShortIntervals(List<Long> times, long width) {
+        var edges = new ArrayList<Long>();
         for (int i = 0; i < times.size(); i++) {
             long time = times.get(i);
-            if (i == 0
-                    || i == times.size() - 1
-                    || time - kept.get(kept.size() - 1) >= width
-                    || times.get(i + 1) - time >= width) {
-                kept.add(time);
+            boolean isEndpoint = i == 0 || i == times.size() - 1;
+            boolean bordersWideInterval =
+                    !isEndpoint && (time - edges.get(edges.size() - 1) >= width || times.get(i + 1) - time >= width);
+            if (isEndpoint || bordersWideInterval) {
+                edges.add(time);
             }
         }
-        return kept;
+        return edges;
     }
 
-    private static List<Long> peaks(List<Sample> events, int metric, List<Long> edges) {
+    private static List<List<Long>> peaksByMetric(List<Sample> samples, List<Long> edges) {
+        return IntStream.range(0, samples.get(0).values().size())
+                .mapToObj(metric -> peaks(samples, metric, edges))
+                .toList();
+    }
+
+    private static List<Long> peaks(List<Sample> samples, int metric, List<Long> edges) {
         var peaks = new ArrayList<Long>();
         int next = 0;
         long value = 0;
         for (int i = 1; i < edges.size(); i++) {
             long peak = value;
-            while (next < events.size() && events.get(next).start() < edges.get(i)) {
-                var event = events.get(next++);
-                value = event.values().get(metric);
-                peak = event.start() <= edges.get(i - 1) ? value : Math.max(peak, value);
+            while (next < samples.size() && samples.get(next).start() < edges.get(i)) {
+                var sample = samples.get(next++);
+                value = sample.values().get(metric);
+                // A sample at the start of the interval replaces the value that was carried over.
+                peak = sample.start() <= edges.get(i - 1) ? value : Math.max(peak, value);
             }
             peaks.add(peak);
         }

@@ -17,7 +17,7 @@ import java.util.function.Function;
  * with their initial value. In {@code nodes.csv}, the columns for a time at which the node was absent are empty.
  */
 final class NodeTable {
-    private static final int SHOWN = 200;
+    private static final int ROWS_MAX = 200;
 
     private NodeTable() {}
 
@@ -45,7 +45,7 @@ final class NodeTable {
     }
 
     static Element html(List<Row> nodes) {
-        return HtmlTable.first(SHOWN, nodes.size(), "node", "nodes.csv", table(nodes));
+        return HtmlTable.first(ROWS_MAX, nodes.size(), "node", "nodes.csv", table(nodes));
     }
 
     static String csv(StoredRun run) {

@@ -20,7 +20,10 @@ final class Palette {
         for (NodeId node : nodes) {
             int index = colours.size();
             int hue = (int) ((FIRST_HUE + index * GOLDEN_ANGLE) % 360);
-            colours.putIfAbsent(node, "hsl(" + hue + "," + (62 - index % 2 * 14) + "%," + (68 - index % 3 * 5) + "%)");
+            // Saturation and lightness cycle too, to separate nodes with similar hues in a large ring.
+            int saturation = 62 - index % 2 * 14;
+            int lightness = 68 - index % 3 * 5;
+            colours.putIfAbsent(node, "hsl(" + hue + "," + saturation + "%," + lightness + "%)");
         }
     }
 

@@ -24,30 +24,14 @@ public final class PhaseTable {
     public record Row(String label, Function<PhaseRun, Optional<String>> value, String note) {}
 
     /** A resource whose utilization never reaches this share has a row only under declared traffic. */
-    private static final double BUSY = 0.5;
+    private static final double BUSY_UTILIZATION = 0.5;
 
     private PhaseTable() {}
 
     /** Returns the table, which has no rows if the run was abandoned. */
     public static DataTable<Row> of(RunResult run) {
-        var rows = new ArrayList<Row>();
-        run.fullestDisk().map(PhaseTable::disk).ifPresent(rows::add);
-        var busiest = EnumSet.noneOf(NodeResource.class);
-        run.phases()
-                .forEach(phase -> phase.busiest()
-                        .filter(use -> run.worstMinute().isPresent() || use.peak() >= BUSY)
-                        .ifPresent(use -> busiest.add(use.resource())));
-        run.resources().stream()
-                .filter(use -> busiest.contains(use.resource()))
-                .map(PhaseTable::utilization)
-                .forEach(rows::add);
-        run.clients().ifPresent(clients -> {
-            rows.add(requests("p99 latency", stats -> Amounts.duration(stats.p99()), run));
-            if (clients.total().failed() > 0) {
-                rows.add(requests("Error rate", stats -> Metric.percentage(stats.errorRate()), run));
-            }
-        });
-        var table = DataTable.of(run.phases().isEmpty() ? List.<Row>of() : rows).text("", Row::label);
+        List<Row> rows = run.phases().isEmpty() ? List.of() : rows(run);
+        var table = DataTable.of(rows).text("", Row::label);
         for (var phase : run.phases()) {
             table = table.number(
                     phase.phase().word(), row -> row.value.apply(phase).orElse("-"));
@@ -55,7 +39,35 @@ public final class PhaseTable {
         return table.text(" ", Row::note);
     }
 
-    private static Row disk(DiskUse fullest) {
+    private static List<Row> rows(RunResult run) {
+        var rows = new ArrayList<Row>();
+        run.fullestDisk().map(PhaseTable::diskRow).ifPresent(rows::add);
+        busiestResources(run).forEach(use -> rows.add(utilizationRow(use)));
+        if (run.clients().isPresent()) {
+            rows.add(requestsRow("p99 latency", stats -> Amounts.duration(stats.p99()), run));
+            if (run.clients().get().total().failed() > 0) {
+                rows.add(requestsRow("Error rate", stats -> Metric.percentage(stats.errorRate()), run));
+            }
+        }
+        return rows;
+    }
+
+    /** Returns the overall use of each resource that was the busiest in some phase. */
+    private static List<ResourceUse> busiestResources(RunResult run) {
+        boolean hasTraffic = run.worstMinute().isPresent();
+        var resources = EnumSet.noneOf(NodeResource.class);
+        for (var phase : run.phases()) {
+            phase.busiest()
+                    .filter(use -> hasTraffic || use.peak() >= BUSY_UTILIZATION)
+                    .ifPresent(use -> resources.add(use.resource()));
+        }
+        return run.resources().stream()
+                .filter(use -> resources.contains(use.resource()))
+                .toList();
+    }
+
+    private static Row diskRow(DiskUse fullest) {
+        // For a disk that stays below a tenth of its capacity, bytes say more than a percentage.
         boolean isInPercent = fullest.peak() >= fullest.capacity().orElse(Long.MAX_VALUE) / 10;
         Function<OperationFacts.Disk, String> format = disk -> isInPercent
                 ? Amounts.percentage((double) disk.bytes() / disk.capacity().orElse(Long.MAX_VALUE))
@@ -69,7 +81,7 @@ public final class PhaseTable {
         return new Row("Fullest disk", phase -> phase.fullestDisk().map(format), note);
     }
 
-    private static Row utilization(ResourceUse overall) {
+    private static Row utilizationRow(ResourceUse overall) {
         return new Row(
                 "Busiest " + overall.resource().label(),
                 phase -> phase.resources().stream()
@@ -79,7 +91,7 @@ public final class PhaseTable {
                 "of the time; peak on " + overall.node());
     }
 
-    private static Row requests(String label, Function<RequestStats, String> format, RunResult run) {
+    private static Row requestsRow(String label, Function<RequestStats, String> format, RunResult run) {
         var worst = run.worstMinute()
                 .map(minute -> format.apply(minute.clients())
                         + (minute.clients().failed() > 0

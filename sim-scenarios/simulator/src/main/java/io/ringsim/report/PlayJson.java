@@ -42,7 +42,9 @@ import java.util.stream.Stream;
 final class PlayJson {
     static final String SCHEMA = "ringsim/play/1";
 
+    /** Ownership is rounded to four decimal places, which keeps the page small. */
     private static final double SHARE_STEPS = 10_000;
+
     private static final int MAX_LIVENESS_CHANGES = 3_000;
 
     private final RunResult run;
@@ -56,12 +58,16 @@ final class PlayJson {
     private final Positions positions;
 
     private record NodeInfo(Location location, Optional<NodeRun> before, Optional<NodeRun> after, List<Token> tokens) {
-        long load(Optional<NodeRun> at) {
-            return at.map(NodeRun::load).orElse(0L);
+        List<Long> loadBeforeAndAfter() {
+            return Stream.of(before, after)
+                    .map(node -> node.map(NodeRun::load).orElse(0L))
+                    .toList();
         }
 
-        double owns(Optional<NodeRun> at) {
-            return Math.round(at.map(NodeRun::owns).orElse(0.0) * SHARE_STEPS) / SHARE_STEPS;
+        List<Double> ownershipBeforeAndAfter() {
+            return Stream.of(before, after)
+                    .map(node -> Math.round(node.map(NodeRun::owns).orElse(0.0) * SHARE_STEPS) / SHARE_STEPS)
+                    .toList();
         }
     }
 
@@ -89,33 +95,37 @@ final class PlayJson {
                 .map(NodeRun::tokens)
                 .filter(tokens -> !tokens.isEmpty())
                 .or(() -> row.after().map(NodeRun::tokens).filter(tokens -> !tokens.isEmpty()))
-                .orElseGet(() -> recording.states().stream()
-                        .filter(state -> state.node().equals(row.node())
-                                && !state.tokens().isEmpty())
-                        .findFirst()
-                        .map(state -> read(state.tokens()))
-                        .orElse(List.of()));
+                .orElseGet(() -> firstAnnouncedTokens(row.node()));
+    }
+
+    private List<Token> firstAnnouncedTokens(NodeId node) {
+        for (var state : recording.states()) {
+            if (state.node().equals(node) && !state.tokens().isEmpty()) {
+                return parseTokens(state.tokens());
+            }
+        }
+        return List.of();
     }
 
     /**
      * Parses tokens with the partitioner of the other nodes. Returns an empty list if the text is not valid for that
      * partitioner.
      */
-    private List<Token> read(String tokens) {
+    private List<Token> parseTokens(String tokens) {
         return nodes.values().stream()
                 .flatMap(info -> info.tokens().stream())
                 .findFirst()
                 .map(EventJson::partitioner)
-                .map(partitioner -> read(partitioner, tokens))
+                .map(partitioner -> parseTokens(partitioner, tokens))
                 .orElse(List.of());
     }
 
-    private static List<Token> read(String partitioner, String tokens) {
+    private static List<Token> parseTokens(String partitioner, String tokens) {
         try {
             return Arrays.stream(tokens.split(" ", -1))
                     .map(token -> EventJson.token(partitioner, token))
                     .toList();
-        } catch (IllegalArgumentException otherwise) {
+        } catch (IllegalArgumentException malformed) {
             return List.of();
         }
     }
@@ -145,7 +155,6 @@ final class PlayJson {
             List<List<?>> gossip,
             List<List<?>> steps,
             List<PlayedClients> clients,
-
             NodeGrid utilization,
             NodeGrid backlogs,
             List<PlayedMetric> metrics,
@@ -188,7 +197,7 @@ final class PlayJson {
 
     /** Returns the JSON as one line of ASCII, with the characters that are markup in HTML or XML escaped. */
     static String of(StoredRun run) {
-        return escaped(Json.compact(new PlayJson(run).play(Optional.empty())));
+        return escapeMarkup(Json.compact(new PlayJson(run).play(Optional.empty())));
     }
 
     /** Returns the JSON for a run in progress, escaped in the same way as by {@link #of}. */
@@ -199,20 +208,21 @@ final class PlayJson {
                 control.map(LiveSnapshot.Control::state),
                 control.map(LiveSnapshot.Control::idle),
                 control.map(LiveSnapshot.Control::playground));
-        return escaped(Json.compact(new PlayJson(run).play(Optional.of(live))));
+        return escapeMarkup(Json.compact(new PlayJson(run).play(Optional.of(live))));
     }
 
-    private static String escaped(String json) {
-        var escaped = new StringBuilder(json.length());
+    private static String escapeMarkup(String json) {
+        var result = new StringBuilder(json.length());
         for (int i = 0; i < json.length(); i++) {
             char c = json.charAt(i);
-            if (c == '<' || c == '>' || c == '&' || c > '~') {
-                escaped.append(String.format("\\u%04x", (int) c));
+            boolean isMarkup = c == '<' || c == '>' || c == '&';
+            if (isMarkup || c > '~') {
+                result.append(String.format("\\u%04x", (int) c));
             } else {
-                escaped.append(c);
+                result.append(c);
             }
         }
-        return escaped.toString();
+        return result.toString();
     }
 
     private Play play(Optional<Live> live) {
@@ -228,13 +238,13 @@ final class PlayJson {
                 replication(),
                 checks(),
                 map(places, place -> List.of(place.datacenter(), place.rack())),
-                map(nodes.entrySet(), node -> played(node.getKey(), node.getValue())),
+                map(nodes.entrySet(), node -> playedNode(node.getKey(), node.getValue())),
                 stateTuples(),
-                map(recording.operations(), this::played),
-                map(recording.sessions(), this::played),
-                map(recording.faults(), this::played),
-                map(recording.violations(), violation -> played(violation, live.isPresent())),
-                unmet(),
+                map(recording.operations(), this::toJson),
+                map(recording.sessions(), this::toJson),
+                map(recording.faults(), this::toJson),
+                map(recording.violations(), violation -> violationTuple(violation, live.isPresent())),
+                failedExpectations(),
                 beliefs(),
                 recording.livenessChanges().size() > MAX_LIVENESS_CHANGES,
                 map(recording.gossip(), spread -> List.of(spread.at().toMillis(), spread.unaware())),
@@ -244,7 +254,7 @@ final class PlayJson {
                                 step.label(),
                                 step.started().toMillis(),
                                 step.ended().toMillis())),
-                map(recording.clients(), PlayJson::played),
+                map(recording.clients(), PlayJson::toJson),
                 NodeGrid.ofUtilization(recording.utilization(), end),
                 NodeGrid.ofBacklogs(recording.backlogs(), end),
                 metrics(),
@@ -256,30 +266,22 @@ final class PlayJson {
     private List<PlayedMetric> metrics() {
         var columns = List.of("missing_replicas.peak", "credit_wait_s", "clients.stale_reads");
 
-        var charted = new ArrayList<Metric>();
+        var chartedMetrics = new ArrayList<Metric>();
         for (var column : columns) {
             if (run.metrics().getOrDefault(column, 0.0) > 0) {
-                charted.add(MetricTable.BUILT_IN.ofColumn(column).orElseThrow());
+                chartedMetrics.add(MetricTable.BUILT_IN.ofColumn(column).orElseThrow());
             }
         }
-        charted.addAll(run.pluginMetrics());
-        charted.removeIf(metric -> !series.values().containsKey(metric.column()));
-        return map(
-                charted,
-                metric -> new PlayedMetric(
-                        metric.description(),
-                        metric.unit(),
-                        series.window().toMillis(),
-                        map(
-                                series.values().getOrDefault(metric.column(), List.of()),
-                                value -> value.isNaN() ? Optional.empty() : Optional.of(value))));
+        chartedMetrics.addAll(run.pluginMetrics());
+        chartedMetrics.removeIf(metric -> !series.values().containsKey(metric.column()));
+        return map(chartedMetrics, this::toJson);
     }
 
     /**
      * The last item has the node of the operation whose outcome the violation restates, if it does. Only a live page
      * needs the message, because a report has it in its header or its table of checks.
      */
-    private static List<?> played(RunEvent.InvariantViolated violation, boolean isLive) {
+    private static List<?> violationTuple(RunEvent.InvariantViolated violation, boolean isLive) {
         boolean isOfOperation = violation.problem() == ViolationKind.OPERATION_OUTCOME
                 || violation.problem() == ViolationKind.OPERATION_HUNG;
         return List.of(
@@ -297,7 +299,7 @@ final class PlayJson {
     /** Returns the time at which the report opens: the first violation, else the first failed expectation, else the end. */
     private long failedAt() {
         var expected = Checks.expectedViolations(run);
-        var violated = recording.violations().stream()
+        var firstViolationAt = recording.violations().stream()
                 .filter(violation ->
                         run.outcome() == RunResult.Verdict.PASSED || !expected.contains(violation.invariant()))
                 .findFirst()
@@ -307,19 +309,21 @@ final class PlayJson {
                 .findFirst()
                 .flatMap(RunResult.ExpectationRun::decided)
                 .map(Duration::toMillis);
-        return violated.or(() -> unmet).orElse(end);
+        return firstViolationAt.or(() -> unmet).orElse(end);
     }
 
     /** Returns the time, node and state of each state change, followed by the new tokens if the node has moved. */
     private List<List<?>> stateTuples() {
-        var held = new LinkedHashMap<NodeId, List<Token>>();
-        nodes.forEach((node, info) -> held.put(node, sorted(info.tokens())));
+        var currentTokens = new LinkedHashMap<NodeId, List<Token>>();
+        nodes.forEach((node, info) -> currentTokens.put(node, sorted(info.tokens())));
+
         var tuples = new ArrayList<List<?>>();
         for (var state : states()) {
             var tuple =
                     new ArrayList<Object>(List.of(state.at(), state.node(), hasLeft(state) ? "LEFT" : state.state()));
-            var tokens = state.tokens().isEmpty() ? List.<Token>of() : sorted(read(state.tokens()));
-            if (!tokens.isEmpty() && !tokens.equals(held.put(state.node(), tokens))) {
+            var tokens = state.tokens().isEmpty() ? List.<Token>of() : sorted(parseTokens(state.tokens()));
+            if (!tokens.isEmpty() && !tokens.equals(currentTokens.get(state.node()))) {
+                currentTokens.put(state.node(), tokens);
                 tuple.add(positions.of(tokens));
             }
             tuples.add(tuple);
@@ -333,11 +337,14 @@ final class PlayJson {
 
     /** Returns whether the node has left the ring. A drained node keeps its ranges, unless other nodes removed it. */
     private boolean hasLeft(StateChange state) {
-        return state.state().equals("DECOMMISSIONED")
-                || (state.state().equals("DRAINED")
-                        && run.nodes().stream()
-                                .anyMatch(node -> node.node().equals(state.node())
-                                        && node.tokens().isEmpty()));
+        return switch (state.state()) {
+            case "DECOMMISSIONED" -> true;
+            case "DRAINED" ->
+                run.nodes().stream()
+                        .anyMatch(node -> node.node().equals(state.node())
+                                && node.tokens().isEmpty());
+            default -> false;
+        };
     }
 
     /** Returns a factor per datacenter, or a single factor for the ring. Transient replicas count: {@code 3/1} is 3. */
@@ -353,29 +360,31 @@ final class PlayJson {
     }
 
     private CheckCount checks() {
-        long held = run.expectations().stream()
-                        .filter(RunResult.ExpectationRun::passed)
-                        .count()
-                + run.invariants().stream()
-                        .filter(invariant -> invariant.status() == CheckResult.Status.PASSED)
-                        .count();
-        long failed = run.invariants().stream()
-                        .filter(RunResult.InvariantRun::failsRun)
-                        .count()
-                + run.expectations().stream()
-                        .filter(RunResult.ExpectationRun::failsRun)
-                        .count();
-        return new CheckCount(held, held + failed, Checks.expectedViolations(run));
+        long passedExpectations = run.expectations().stream()
+                .filter(RunResult.ExpectationRun::passed)
+                .count();
+        long passedInvariants = run.invariants().stream()
+                .filter(invariant -> invariant.status() == CheckResult.Status.PASSED)
+                .count();
+        long failedExpectations = run.expectations().stream()
+                .filter(RunResult.ExpectationRun::failsRun)
+                .count();
+        long failedInvariants = run.invariants().stream()
+                .filter(RunResult.InvariantRun::failsRun)
+                .count();
+
+        long passed = passedExpectations + passedInvariants;
+        return new CheckCount(passed, passed + failedExpectations + failedInvariants, Checks.expectedViolations(run));
     }
 
-    private PlayedNode played(NodeId id, NodeInfo info) {
+    private PlayedNode playedNode(NodeId id, NodeInfo info) {
         return new PlayedNode(
                 id,
                 places.indexOf(info.location()),
                 info.before().isPresent(),
                 positions.of(info.tokens()),
-                List.of(info.load(info.before()), info.load(info.after())),
-                List.of(info.owns(info.before()), info.owns(info.after())));
+                info.loadBeforeAndAfter(),
+                info.ownershipBeforeAndAfter());
     }
 
     /**
@@ -385,7 +394,7 @@ final class PlayJson {
     private List<StateChange> states() {
         var states = new ArrayList<>(recording.states());
         for (var operation : recording.operations()) {
-            departed(operation).filter(nodes::containsKey).ifPresent(node -> {
+            departedNode(operation).filter(nodes::containsKey).ifPresent(node -> {
                 if (node.equals(operation.node())) {
                     states.add(new StateChange(operation.started().toMillis(), node, "LEAVING", ""));
                 }
@@ -397,12 +406,12 @@ final class PlayJson {
     }
 
     /** Returns the dead node that the operation has removed or replaced. */
-    private static Optional<NodeId> departed(OperationRun operation) {
+    private static Optional<NodeId> departedNode(OperationRun operation) {
         var dead = operation.operation().equals("remove") ? Optional.of(operation.node()) : operation.dead();
         return dead.filter(any -> operation.outcome() == Outcome.COMPLETED);
     }
 
-    private PlayedOperation played(OperationRun operation) {
+    private PlayedOperation toJson(OperationRun operation) {
         return new PlayedOperation(
                 operation.operation(),
                 operation.node(),
@@ -416,7 +425,7 @@ final class PlayJson {
     }
 
     /** The session is drawn from the side that sends more data. */
-    private PlayedSession played(RunActivity.Session session) {
+    private PlayedSession toJson(RunActivity.Session session) {
         var start = session.start();
         boolean isInbound = start.bytesToReceive() >= start.bytesToSend();
         return new PlayedSession(
@@ -439,7 +448,15 @@ final class PlayJson {
                                 message.text())));
     }
 
-    private static PlayedClients played(Recording.RequestSeries series) {
+    private PlayedMetric toJson(Metric metric) {
+        List<Optional<Double>> values = map(
+                series.values().getOrDefault(metric.column(), List.of()),
+                value -> value.isNaN() ? Optional.empty() : Optional.of(value));
+        return new PlayedMetric(
+                metric.description(), metric.unit(), series.window().toMillis(), values);
+    }
+
+    private static PlayedClients toJson(Recording.RequestSeries series) {
         return new PlayedClients(
                 series.name(),
                 series.millis(),
@@ -450,9 +467,9 @@ final class PlayJson {
     }
 
     /** A crash is drawn only until its node is removed or replaced, because the node then no longer belongs to the ring. */
-    private PlayedFault played(FaultRun fault) {
+    private PlayedFault toJson(FaultRun fault) {
         var ended = recording.operations().stream()
-                .filter(operation -> departed(operation)
+                .filter(operation -> departedNode(operation)
                         .filter(node -> fault.had(Impact.STOPPED, node))
                         .isPresent())
                 .map(OperationRun::ended)
@@ -469,7 +486,7 @@ final class PlayJson {
     }
 
     /** Returns the expectations that failed before the end of the run, with the time at which they failed. */
-    private List<List<?>> unmet() {
+    private List<List<?>> failedExpectations() {
         return run.expectations().stream()
                 .filter(expectation ->
                         !expectation.passed() && expectation.decided().isPresent())

@@ -28,10 +28,10 @@ final class Positions {
     String of(List<Token> tokens) {
         var bytes = new ByteArrayOutputStream(3 * tokens.size());
         for (Token token : tokens) {
-            int at = of(token);
-            bytes.write(at >> 16);
-            bytes.write(at >> 8);
-            bytes.write(at);
+            int position = of(token);
+            bytes.write(position >> 16);
+            bytes.write(position >> 8);
+            bytes.write(position);
         }
         return Base64.getEncoder().encodeToString(bytes.toByteArray());
     }

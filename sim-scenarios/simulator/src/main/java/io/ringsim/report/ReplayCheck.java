@@ -25,28 +25,28 @@ public final class ReplayCheck implements RunListener, AutoCloseable {
     private final StoredRun stored;
     private final Path file;
     private final BufferedReader lines;
-    private final Optional<Duration> end;
-    private final LineComparison comparison = new LineComparison(String::equals);
-    private boolean isOver;
 
-    private ReplayCheck(StoredRun stored, Path file, BufferedReader lines, Optional<Duration> end) {
+    /** The time from which events are ignored; empty if the stored run reached its end. */
+    private final Optional<Duration> cutoff;
+
+    private final LineComparison comparison = new LineComparison(String::equals);
+    private boolean isFinished;
+
+    private ReplayCheck(StoredRun stored, Path file, BufferedReader lines, Optional<Duration> cutoff) {
         this.stored = stored;
         this.file = file;
         this.lines = lines;
-        this.end = end;
+        this.cutoff = cutoff;
     }
 
     /** Creates a check against a run that was loaded with {@link RunFolder#read}. */
     public static ReplayCheck of(StoredRun stored) {
         Path file = stored.folder().resolve(RunFolder.EVENTS);
         try {
-            return new ReplayCheck(
-                    stored,
-                    file,
-                    Files.newBufferedReader(file),
-                    stored.isPartial() || stored.result().endedBy(EarlyEnd.Kind.TEST_FAILED)
-                            ? Optional.of(lastTimestamp(file))
-                            : Optional.empty());
+            boolean hasEndedEarly = stored.isPartial() || stored.result().endedBy(EarlyEnd.Kind.TEST_FAILED);
+            var lines = Files.newBufferedReader(file);
+            Optional<Duration> cutoff = hasEndedEarly ? Optional.of(lastTimestamp(file)) : Optional.empty();
+            return new ReplayCheck(stored, file, lines, cutoff);
         } catch (IOException unreadable) {
             throw RunFolderException.badInput(file.toString(), "cannot be read", "run the scenario again", unreadable);
         }
@@ -74,7 +74,7 @@ public final class ReplayCheck implements RunListener, AutoCloseable {
 
     @Override
     public boolean onProgress(Progress progress) {
-        return !isOver;
+        return !isFinished;
     }
 
     /** Compares the final state of the nodes. Call this method with the result of the replay. */
@@ -96,27 +96,41 @@ public final class ReplayCheck implements RunListener, AutoCloseable {
      */
     public boolean hasDifferentTrace(RunResult result) {
         return comparison.found().isEmpty()
-                && end.isEmpty()
+                && cutoff.isEmpty()
                 && !stored.result().traceHash().equals(result.traceHash());
     }
 
-    private void compare(@Nullable String now) {
-        if (isOver) {
+    /** Compares the replay's next line with the stored one. Null means that the replay has ended. */
+    private void compare(@Nullable String replayedLine) {
+        if (isFinished) {
             return;
         }
+        String storedLine = readStoredLine();
+        boolean haveBothEnded = storedLine == null && replayedLine == null;
+        if (haveBothEnded || isPastCutoff(storedLine)) {
+            isFinished = true;
+            return;
+        }
+        boolean isMatch = comparison.compareNext(storedLine, replayedLine);
+        isFinished = !isMatch;
+    }
+
+    private @Nullable String readStoredLine() {
         try {
-            var then = lines.readLine();
-            isOver = isInterrupt(then) || (then == null && now == null) || !comparison.compareNext(then, now);
+            return lines.readLine();
         } catch (IOException unreadable) {
             throw RunFolderException.of(file, unreadable);
         }
     }
 
-    private boolean isInterrupt(@Nullable String line) {
-        return end.isPresent()
-                && (line == null
-                        || !line.endsWith("}")
-                        || new EventLine(line).at().compareTo(end.get()) >= 0);
+    private boolean isPastCutoff(@Nullable String line) {
+        if (cutoff.isEmpty()) {
+            return false;
+        }
+        if (line == null || !line.endsWith("}")) {
+            return true; // the file ends here, or the line is truncated
+        }
+        return new EventLine(line).at().compareTo(cutoff.get()) >= 0;
     }
 
     @Override

@@ -31,6 +31,16 @@ final class RingPicture {
      */
     private static final int DIMMING_THRESHOLD = 24;
 
+    private static final int NAMES_MAX = 20;
+    private static final int LABEL_LENGTH_MAX = 14;
+
+    /** A label within this distance of the vertical axis is centered. */
+    private static final int CENTERED_LABEL_DISTANCE = 20;
+
+    // An arc longer than WIDE_ARC is shortened by ARC_GAP at each end. Both are fractions of a full turn.
+    private static final double WIDE_ARC = 0.02;
+    private static final double ARC_GAP = 0.0015;
+
     private RingPicture() {}
 
     /** A group of nodes that is marked by an outer band, with the text for the caption. */
@@ -40,24 +50,24 @@ final class RingPicture {
     static Element drawing(String title, List<NodeRun> nodes, List<Band> bands, Palette palette) {
         var owned = TokenCircle.owned(nodes);
         var arcs = isCoarse(owned) ? TokenCircle.inSlots(owned) : owned;
-        boolean crowded = nodes.size() > DIMMING_THRESHOLD;
-        return element("svg", crowded ? "ring crowded" : "ring")
+        boolean isCrowded = nodes.size() > DIMMING_THRESHOLD;
+        return element("svg", isCrowded ? "ring crowded" : "ring")
                 .with("viewBox", "0 0 " + WIDTH + " " + HEIGHT)
                 .with("role", "img")
                 .with("aria-label", title + ": " + summary(nodes))
                 .add(byNode(arcs).entrySet().stream()
-                        .map(entry -> ofNode(entry.getKey(), entry.getValue(), bands, palette))
+                        .map(entry -> nodePath(entry.getKey(), entry.getValue(), bands, palette))
                         .toList())
-                .add(outside(nodes, owned, bands))
+                .add(outerBands(nodes, owned, bands))
                 .add(labels(arcs))
-                .add(middle(nodes));
+                .add(centerText(nodes));
     }
 
     private static boolean isCoarse(List<Arc> arcs) {
         return arcs.size() > TokenCircle.ARCS_DRAWN;
     }
 
-    private static Element ofNode(NodeId node, List<Arc> arcs, List<Band> bands, Palette palette) {
+    private static Element nodePath(NodeId node, List<Arc> arcs, List<Band> bands, Palette palette) {
         boolean isMarked = bands.stream().anyMatch(band -> band.nodes().contains(node));
         return element("path", isMarked ? "marked" : "other")
                 .with("d", path(arcs, RADIUS))
@@ -66,32 +76,32 @@ final class RingPicture {
                 .add(element("title").text(node + ", " + Amounts.percentage(share(arcs)) + " of the token ring"));
     }
 
-    private static List<Element> outside(List<NodeRun> nodes, List<Arc> arcs, List<Band> bands) {
-        var outside = new ArrayList<Element>();
+    private static List<Element> outerBands(List<NodeRun> nodes, List<Arc> arcs, List<Band> bands) {
+        var outerBands = new ArrayList<Element>();
         for (var band : bands) {
-            var banded = arcs.stream()
+            var bandArcs = arcs.stream()
                     .filter(arc -> band.nodes().contains(arc.node()))
                     .toList();
-            if (!banded.isEmpty()) {
-                outside.add(band(banded, "band " + band.cssClass()));
+            if (!bandArcs.isEmpty()) {
+                outerBands.add(band(bandArcs, "band " + band.cssClass()));
             }
         }
         var joining = TokenCircle.joining(nodes);
         if (!joining.isEmpty()) {
-            outside.add(band(joining, "band joining"));
+            outerBands.add(band(joining, "band joining"));
         }
-        return outside;
+        return outerBands;
     }
 
     /** Returns the outer band for the arcs, widening narrow arcs so that they stay visible. */
     private static Element band(List<Arc> arcs, String cssClass) {
-        var wide = arcs.stream()
+        var widenedArcs = arcs.stream()
                 .map(arc -> new Arc(
                         arc.node(),
                         Math.min(arc.from(), arc.middle() - NARROWEST_BAND / 2),
                         Math.max(arc.to(), arc.middle() + NARROWEST_BAND / 2)))
                 .toList();
-        return element("path", cssClass).with("d", path(wide, BAND_RADIUS));
+        return element("path", cssClass).with("d", path(widenedArcs, BAND_RADIUS));
     }
 
     private static List<Element> labels(List<Arc> arcs) {
@@ -108,15 +118,15 @@ final class RingPicture {
         double x = x(arc.middle(), LABEL_RADIUS);
         double fromMiddle = x - WIDTH / 2.0;
         String sideAnchor = fromMiddle > 0 ? "start" : "end";
-        String anchor = Math.abs(fromMiddle) < 20 ? "middle" : sideAnchor;
+        String anchor = Math.abs(fromMiddle) < CENTERED_LABEL_DISTANCE ? "middle" : sideAnchor;
         return element("text")
                 .with("x", x)
                 .with("y", y(arc.middle(), LABEL_RADIUS) + 4)
                 .with("text-anchor", anchor)
-                .text(HtmlParts.shortened(arc.node().value(), 14));
+                .text(HtmlParts.shortened(arc.node().value(), LABEL_LENGTH_MAX));
     }
 
-    private static List<Element> middle(List<NodeRun> nodes) {
+    private static List<Element> centerText(List<NodeRun> nodes) {
         long owners = nodes.stream().filter(TokenCircle::isOwner).count();
         var line = element("text").with("x", WIDTH / 2).with("text-anchor", "middle");
         return List.of(
@@ -152,8 +162,8 @@ final class RingPicture {
     }
 
     private static String names(List<NodeId> nodes) {
-        String names = nodes.stream().limit(20).map(NodeId::value).collect(Collectors.joining(", "));
-        return nodes.size() > 20 ? names + " and " + (nodes.size() - 20) + " more" : names;
+        String names = nodes.stream().limit(NAMES_MAX).map(NodeId::value).collect(Collectors.joining(", "));
+        return nodes.size() > NAMES_MAX ? names + " and " + (nodes.size() - NAMES_MAX) + " more" : names;
     }
 
     private static Map<NodeId, List<Arc>> byNode(List<Arc> arcs) {
@@ -171,20 +181,20 @@ final class RingPicture {
     private static String path(List<Arc> arcs, int radius) {
         var path = new StringBuilder();
         for (Arc arc : arcs) {
-            double gap = arc.size() > 0.02 ? 0.0015 : 0;
+            double gap = arc.size() > WIDE_ARC ? ARC_GAP : 0;
             double from = arc.from() + gap;
             double to = arc.to() - gap;
             double halfway = to - from > 0.5 ? (from + to) / 2 : from;
             path.append('M').append(point(from, radius));
             if (halfway > from) {
-                path.append(stroke(halfway, radius));
+                path.append(arcTo(halfway, radius));
             }
-            path.append(stroke(to, radius));
+            path.append(arcTo(to, radius));
         }
         return path.toString();
     }
 
-    private static String stroke(double turn, int radius) {
+    private static String arcTo(double turn, int radius) {
         return "A" + radius + " " + radius + " 0 0 1 " + point(turn, radius);
     }
 

@@ -21,28 +21,30 @@ public record RunDiff(long events, Optional<Divergence> first, Optional<Divergen
     /** Compares the events in the folders of two runs. */
     public static RunDiff of(StoredRun one, StoredRun other) {
         var exact = new LineComparison(String::equals);
-        var story = new LineComparison((first, second) -> first.equals(second)
-                || new EventLine(first).withoutAmounts().equals(new EventLine(second).withoutAmounts()));
-        try (var lines = events(one);
-                var others = events(other)) {
-            while (true) {
-                var line = lines.readLine();
-                var another = others.readLine();
-                if (line == null && another == null) {
+        var ignoringAmounts = new LineComparison(RunDiff::equalsIgnoringAmounts);
+        try (var firstLines = openEvents(one);
+                var secondLines = openEvents(other)) {
+            while (ignoringAmounts.found().isEmpty()) {
+                var firstLine = firstLines.readLine();
+                var secondLine = secondLines.readLine();
+                if (firstLine == null && secondLine == null) {
                     break;
                 }
-                exact.compareNext(line, another);
-                if (!story.compareNext(line, another)) {
-                    break;
-                }
+                exact.compareNext(firstLine, secondLine);
+                ignoringAmounts.compareNext(firstLine, secondLine);
             }
         } catch (IOException unreadable) {
             throw RunFolderException.of(one.folder(), unreadable);
         }
-        return new RunDiff(exact.count(), exact.found(), story.found(), isReplay(one, other));
+        return new RunDiff(exact.count(), exact.found(), ignoringAmounts.found(), isReplay(one, other));
     }
 
-    private static BufferedReader events(StoredRun run) throws IOException {
+    private static boolean equalsIgnoringAmounts(String first, String second) {
+        return first.equals(second)
+                || new EventLine(first).withoutAmounts().equals(new EventLine(second).withoutAmounts());
+    }
+
+    private static BufferedReader openEvents(StoredRun run) throws IOException {
         Path file = run.folder().resolve(RunFolder.EVENTS);
         if (!Files.isRegularFile(file)) {
             throw RunFolderException.badInput(file.toString(), "does not exist", "run the scenario again");

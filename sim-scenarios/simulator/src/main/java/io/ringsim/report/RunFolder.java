@@ -77,8 +77,8 @@ public final class RunFolder implements RunListener, AutoCloseable {
     private final LogLines lines = new LogLines(this::log);
     private boolean writesHostsLog;
     private Duration now = Duration.ZERO;
-    private int reports;
-    private boolean finished;
+    private int progressReports;
+    private boolean isFinished;
 
     private RunFolder(Path folder, String scenario, long seed, BufferedWriter events, BufferedWriter log) {
         this.folder = folder;
@@ -121,11 +121,13 @@ public final class RunFolder implements RunListener, AutoCloseable {
         // The comparison of the lock file would resume the token allocation.
         boolean isSetUpInterrupted = result.endedBy(EarlyEnd.Kind.INTERRUPTED) && result.events() == 0;
         try {
-            return Files.exists(folder.resolve(REPORT))
-                    && Files.readString(folder.resolve(VERDICT)).contains('"' + result.traceHash() + '"')
-                    && (isSetUpInterrupted
-                            || Files.readString(folder.resolve(LOCK))
-                                    .equals(ScenarioLock.text(scenario, result.seed())));
+            boolean hasSameTrace = Files.exists(folder.resolve(REPORT))
+                    && Files.readString(folder.resolve(VERDICT)).contains('"' + result.traceHash() + '"');
+            if (!hasSameTrace) {
+                return false;
+            }
+            return isSetUpInterrupted
+                    || Files.readString(folder.resolve(LOCK)).equals(ScenarioLock.text(scenario, result.seed()));
         } catch (IOException incomplete) {
             return false;
         }
@@ -154,14 +156,14 @@ public final class RunFolder implements RunListener, AutoCloseable {
     @Override
     public void onStart(List<NodeRun> nodes) {
         record.onStart(nodes);
-        nodes.forEach(node -> event(EventJson.line(Duration.ZERO, EventJson.AT_START, node)));
+        nodes.forEach(node -> append(events, EventJson.line(Duration.ZERO, EventJson.AT_START, node)));
     }
 
     @Override
     public void onEvent(RunEvent event) {
         now = event.at();
         record.onEvent(event);
-        event(EventJson.line(event));
+        append(events, EventJson.line(event));
         lines.add(event);
         if (writesHostsLog && LogLine.isLogged(event)) {
             addToHostsLog(now, LogLine.of(event));
@@ -169,8 +171,8 @@ public final class RunFolder implements RunListener, AutoCloseable {
     }
 
     @Override
-    public void onAmended(Scenario changed) {
-        FolderFiles.write(folder.resolve(LOCK), ScenarioLock.text(changed, seed));
+    public void onAmended(Scenario amendedScenario) {
+        FolderFiles.write(folder.resolve(LOCK), ScenarioLock.text(amendedScenario, seed));
     }
 
     @Override
@@ -188,7 +190,7 @@ public final class RunFolder implements RunListener, AutoCloseable {
     /** Flushes the events and the log periodically. Always returns true, so the run continues. */
     @Override
     public boolean onProgress(Progress progress) {
-        if (reports++ % REPORTS_PER_FLUSH != 0) {
+        if (progressReports++ % REPORTS_PER_FLUSH != 0) {
             return true;
         }
         try {
@@ -208,19 +210,25 @@ public final class RunFolder implements RunListener, AutoCloseable {
 
     /** Writes the CSV files, the reports and, last, the verdict. Only the first call has an effect. */
     public void finish(RunResult result) {
-        if (finished) {
+        if (isFinished) {
             return;
         }
-        finished = true;
-        result.nodes().forEach(node -> event(EventJson.line(result.virtualTime(), EventJson.AT_END, node)));
+        isFinished = true;
+        result.nodes().forEach(node -> append(events, EventJson.line(result.virtualTime(), EventJson.AT_END, node)));
         lines.flush();
         log(LogLine.verdict(result));
         closeStreams();
+
         if (writesHostsLog) {
             addToHostsLog(result.virtualTime(), LogLine.verdict(result));
             var merged = hostsLog.values().stream().flatMap(List::stream);
             FolderFiles.write(folder.resolve(HOSTS_LOG), merged.collect(Collectors.joining("\n", "", "\n")));
         }
+        writeReports(result);
+        FolderFiles.write(folder.resolve(VERDICT), RunJson.pretty(result));
+    }
+
+    private void writeReports(RunResult result) {
         var run = record.with(result, folder);
         FolderFiles.write(folder.resolve(METRICS), SeriesCsv.write(run.series()));
         FolderFiles.write(
@@ -229,7 +237,6 @@ public final class RunFolder implements RunListener, AutoCloseable {
         FolderFiles.write(folder.resolve(NODES), NodeTable.csv(run));
         FolderFiles.write(folder.resolve(JUNIT), JunitXml.of(result));
         FolderFiles.write(folder.resolve(REPORT), HtmlReport.of(run, keyHistory, true));
-        FolderFiles.write(folder.resolve(VERDICT), RunJson.pretty(result));
     }
 
     /** Finishes the run as undecided, unless {@link #finish} has been called. */
@@ -240,10 +247,6 @@ public final class RunFolder implements RunListener, AutoCloseable {
 
     private static RunResult undecided(String scenario, long seed, Duration now) {
         return RunResult.undecided(scenario, seed, INTERRUPTED, now, List.of());
-    }
-
-    private void event(String line) {
-        append(events, line);
     }
 
     private void log(String line) {

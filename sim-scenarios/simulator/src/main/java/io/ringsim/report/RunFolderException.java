@@ -42,7 +42,7 @@ public final class RunFolderException extends RuntimeException {
         String reason = cause instanceof FileSystemException file && file.getReason() != null
                 ? file.getReason()
                 : cause.getMessage();
-        return reason == null || reason.isEmpty() ? "cannot be written" : lowerCased(reason);
+        return reason == null || reason.isEmpty() ? "cannot be written" : uncapitalize(reason);
     }
 
     static RunFolderException environment(Path place, String problem, String remedy) {
@@ -68,12 +68,12 @@ public final class RunFolderException extends RuntimeException {
     }
 
     private static String remedyFor(String reason) {
-        return reason.contains("no space") || reason.contains("not enough space") || reason.contains("quota")
-                ? "free some space or choose another directory"
-                : "check the directory or choose another one";
+        boolean isDiskFull =
+                reason.contains("no space") || reason.contains("not enough space") || reason.contains("quota");
+        return isDiskFull ? "free some space or choose another directory" : "check the directory or choose another one";
     }
 
-    private static String lowerCased(String text) {
+    private static String uncapitalize(String text) {
         return Character.toLowerCase(text.charAt(0)) + text.substring(1);
     }
 }

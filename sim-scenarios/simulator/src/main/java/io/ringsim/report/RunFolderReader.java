@@ -3,6 +3,7 @@ package io.ringsim.report;
 import io.ringsim.explain.KeyHistory;
 import io.ringsim.history.RunResult;
 import io.ringsim.input.Source;
+import io.ringsim.metric.TimeSeries;
 import java.io.BufferedReader;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -24,9 +25,9 @@ final class RunFolderReader {
     private static final long MAX_LINE_BYTES = Source.MAX_BYTES / 8;
 
     private final Path file;
-    private final List<RunResult.NodeRun> before = new ArrayList<>();
+    private final List<RunResult.NodeRun> initialNodes = new ArrayList<>();
     private final RunRecord record = new RunRecord();
-    private final List<RunResult.NodeRun> after = new ArrayList<>();
+    private final List<RunResult.NodeRun> finalNodes = new ArrayList<>();
 
     private RunFolderReader(Path file) {
         this.file = file;
@@ -36,20 +37,27 @@ final class RunFolderReader {
         Path folder = folder(FolderFiles.followLatest(path));
         RunFolder.FILES.forEach(name -> rejectLink(folder.resolve(name)));
         rejectLink(folder.resolve(RunFolder.EXPLANATION));
+
         Path verdict = folder.resolve(RunFolder.VERDICT);
         // The schema version comes first, because the events of another format would look corrupt.
         var json = RunJson.parse(verdict.toString(), content(verdict));
         var reader = new RunFolderReader(folder.resolve(RunFolder.EVENTS));
         reader.readEvents();
-        var result = RunJson.bind(verdict.toString(), json, reader.after);
-        reader.record.onStart(reader.before);
-        Path metrics = folder.resolve(RunFolder.METRICS);
-        if (Files.exists(metrics)) {
-            Path disks = folder.resolve(RunFolder.DISKS);
-            var rows = SeriesCsv.readDisks(disks.toString(), Files.exists(disks) ? content(disks) : "");
-            reader.record.onSeries(SeriesCsv.read(metrics.toString(), content(metrics), rows));
-        }
+        var result = RunJson.bind(verdict.toString(), json, reader.finalNodes);
+        reader.record.onStart(reader.initialNodes);
+        readSeries(folder).ifPresent(reader.record::onSeries);
         return reader.record.with(result, folder);
+    }
+
+    /** Returns the metrics over time. A run that was killed has none. */
+    private static Optional<TimeSeries> readSeries(Path folder) {
+        Path metrics = folder.resolve(RunFolder.METRICS);
+        if (!Files.exists(metrics)) {
+            return Optional.empty();
+        }
+        Path disks = folder.resolve(RunFolder.DISKS);
+        var diskRows = SeriesCsv.readDisks(disks.toString(), Files.exists(disks) ? content(disks) : "");
+        return Optional.of(SeriesCsv.read(metrics.toString(), content(metrics), diskRows));
     }
 
     /** A link in a received folder could put a private file into an error message or a report. */
@@ -109,7 +117,7 @@ final class RunFolderReader {
             return;
         }
         try (var lines = new BufferedReader(
-                new InputStreamReader(new LineLimit(Files.newInputStream(file)), StandardCharsets.UTF_8))) {
+                new InputStreamReader(new LineLimitingStream(Files.newInputStream(file)), StandardCharsets.UTF_8))) {
             int number = 1;
             for (String line = lines.readLine(); line != null; number++) {
                 String next = lines.readLine();
@@ -122,11 +130,11 @@ final class RunFolderReader {
     }
 
     /** Fails at an overlong line, which {@link BufferedReader} would read into memory whole. */
-    private final class LineLimit extends FilterInputStream {
+    private final class LineLimitingStream extends FilterInputStream {
         private int line = 1;
         private long length;
 
-        private LineLimit(InputStream in) {
+        private LineLimitingStream(InputStream in) {
             super(in);
         }
 
@@ -154,8 +162,8 @@ final class RunFolderReader {
         String place = file + ":" + number;
         var entry = Json.parse(place, line);
         switch (entry.path("kind").asText()) {
-            case EventJson.AT_START -> before.add(EventJson.node(place, entry));
-            case EventJson.AT_END -> after.add(EventJson.node(place, entry));
+            case EventJson.AT_START -> initialNodes.add(EventJson.node(place, entry));
+            case EventJson.AT_END -> finalNodes.add(EventJson.node(place, entry));
             default -> record.onEvent(EventJson.event(place, entry));
         }
     }

@@ -57,7 +57,8 @@ public final class RunJson {
      * @throws RunFolderException if a field is missing or invalid
      */
     static RunResult bind(String file, JsonNode run, List<RunResult.NodeRun> nodes) {
-        nodes.forEach(((ObjectNode) run).putArray("nodes")::addPOJO);
+        var nodeArray = ((ObjectNode) run).putArray("nodes");
+        nodes.forEach(nodeArray::addPOJO);
         return Json.bind(file, run, RunResult.class);
     }
 

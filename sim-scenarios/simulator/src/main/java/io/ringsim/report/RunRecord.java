@@ -17,14 +17,14 @@ public final class RunRecord {
     public static final int EVENTS_SHOWN = 500;
 
     private final RunRecorder recorder = new RunRecorder();
-    private final List<RunEvent> shown = new ArrayList<>();
-    private List<NodeRun> before = List.of();
+    private final List<RunEvent> firstEvents = new ArrayList<>();
+    private List<NodeRun> initialNodes = List.of();
     private TimeSeries series = TimeSeries.EMPTY;
     private long eventCount;
 
     /** Records the initial state of the nodes. */
     public void onStart(List<NodeRun> nodes) {
-        before = List.copyOf(nodes);
+        initialNodes = List.copyOf(nodes);
     }
 
     void onSeries(TimeSeries metrics) {
@@ -35,8 +35,8 @@ public final class RunRecord {
         recorder.onEvent(event);
         if (LogLine.isLogged(event)) {
             eventCount++;
-            if (shown.size() < EVENTS_SHOWN) {
-                shown.add(event);
+            if (firstEvents.size() < EVENTS_SHOWN) {
+                firstEvents.add(event);
             }
         }
     }
@@ -53,6 +53,12 @@ public final class RunRecord {
      */
     StoredRun with(RunResult result, Path folder) {
         return new StoredRun(
-                result, before, recorder.recording(result.virtualTime()), series, shown, eventCount, folder);
+                result,
+                initialNodes,
+                recorder.recording(result.virtualTime()),
+                series,
+                firstEvents,
+                eventCount,
+                folder);
     }
 }

@@ -11,7 +11,11 @@ import java.util.Map;
 
 /** The file {@code metrics.csv}: a row for each window, with its start in seconds and a column for each metric. Also {@code disks.csv}. */
 final class SeriesCsv {
-    private static final double DECIMALS = 1e6;
+    /** Values are rounded to six decimal places. */
+    private static final double ROUNDING_SCALE = 1e6;
+
+    /** The columns of {@code disks.csv} before those of {@link DiskRow#PARTS}. */
+    private static final int LEADING_DISK_COLUMNS = 4;
 
     private SeriesCsv() {}
 
@@ -23,14 +27,14 @@ final class SeriesCsv {
         for (int i = 0; i < windows; i++) {
             text.append('\n').append(i * series.window().toSeconds());
             for (var values : series.values().values()) {
-                text.append(',')
-                        .append(
-                                values.get(i).isNaN()
-                                        ? ""
-                                        : Metric.plain(Math.rint(values.get(i) * DECIMALS) / DECIMALS));
+                text.append(',').append(format(values.get(i)));
             }
         }
         return text.append('\n').toString();
+    }
+
+    private static String format(double value) {
+        return Double.isNaN(value) ? "" : Metric.plain(Math.rint(value * ROUNDING_SCALE) / ROUNDING_SCALE);
     }
 
     /** Reads the text that {@link #write} returns. */
@@ -45,11 +49,11 @@ final class SeriesCsv {
                 }
                 values.put(rows.get(0)[column], columnValues);
             }
-            return new TimeSeries(
-                    Duration.ofSeconds(rows.size() > 2 ? Long.parseLong(rows.get(2)[0]) : 1), values, disks);
+            // The second window, in the third line, starts after one window length.
+            long windowSeconds = rows.size() > 2 ? Long.parseLong(rows.get(2)[0]) : 1;
+            return new TimeSeries(Duration.ofSeconds(windowSeconds), values, disks);
         } catch (NumberFormatException | IndexOutOfBoundsException damaged) {
-            throw RunFolderException.badInput(
-                    file, "is not a table of numbers", "delete the file, or repeat the run", damaged);
+            throw notNumeric(file, damaged);
         }
     }
 
@@ -68,20 +72,26 @@ final class SeriesCsv {
     /** Reads the text that {@link #writeDisks} returns. */
     static List<DiskRow> readDisks(String file, String text) {
         try {
-            return text.lines()
-                    .skip(1)
-                    .map(line -> List.of(line.split(",", -1)))
-                    .map(row -> new DiskRow(
-                            row.get(0),
-                            Long.parseLong(row.get(1)),
-                            Long.parseLong(row.get(2)),
-                            row.subList(4, 4 + DiskRow.PARTS.size()).stream()
-                                    .map(Long::valueOf)
-                                    .toList()))
-                    .toList();
+            return text.lines().skip(1).map(SeriesCsv::parseDiskRow).toList();
         } catch (NumberFormatException | IndexOutOfBoundsException damaged) {
-            throw RunFolderException.badInput(
-                    file, "is not a table of numbers", "delete the file, or repeat the run", damaged);
+            throw notNumeric(file, damaged);
         }
+    }
+
+    private static DiskRow parseDiskRow(String line) {
+        var fields = List.of(line.split(",", -1));
+        long millis = Long.parseLong(fields.get(1));
+        long capacity = Long.parseLong(fields.get(2));
+        var parts = fields.subList(LEADING_DISK_COLUMNS, LEADING_DISK_COLUMNS + DiskRow.PARTS.size());
+        return new DiskRow(
+                fields.get(0),
+                millis,
+                capacity,
+                parts.stream().map(Long::valueOf).toList());
+    }
+
+    private static RunFolderException notNumeric(String file, RuntimeException cause) {
+        return RunFolderException.badInput(
+                file, "is not a table of numbers", "delete the file, or repeat the run", cause);
     }
 }

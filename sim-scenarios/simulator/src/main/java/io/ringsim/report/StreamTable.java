@@ -6,6 +6,7 @@ import io.ringsim.history.RunResult.SessionRun;
 import io.ringsim.report.Markup.Element;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -13,7 +14,7 @@ import java.util.Locale;
  * {@code system_views.streaming} where they apply, and milliseconds of virtual time.
  */
 final class StreamTable {
-    private static final int SHOWN = 100;
+    private static final int ROWS_MAX = 100;
 
     private record Row(String id, OperationRun operation, SessionRun session) {
         Duration duration() {
@@ -25,24 +26,29 @@ final class StreamTable {
 
     static Element html(RunResult run) {
         var table = table(run);
-        return HtmlTable.first(SHOWN, table.rows().size(), "session", "streams.csv", table);
+        return HtmlTable.first(ROWS_MAX, table.rows().size(), "session", "streams.csv", table);
     }
 
     static String csv(RunResult run) {
         return Csv.of(table(run));
     }
 
-    private static DataTable<Row> table(RunResult run) {
+    private static List<Row> rows(RunResult run) {
         var rows = new ArrayList<Row>();
-        int operations = 0;
-        for (var operation : run.operations()) {
-            operations++;
-            int sessions = 0;
-            for (var session : operation.sessions()) {
-                rows.add(new Row("op" + operations + "-s" + ++sessions, operation, session));
+        for (int i = 0; i < run.operations().size(); i++) {
+            var operation = run.operations().get(i);
+            for (int j = 0; j < operation.sessions().size(); j++) {
+                rows.add(new Row(
+                        "op" + (i + 1) + "-s" + (j + 1),
+                        operation,
+                        operation.sessions().get(j)));
             }
         }
-        return DataTable.of(rows)
+        return rows;
+    }
+
+    private static DataTable<Row> table(RunResult run) {
+        return DataTable.of(rows(run))
                 .csv("id", Row::id)
                 .csv("node", row -> row.session.node())
                 .text("Operation", row -> row.operation.operation() + " " + row.operation.node())

@@ -22,6 +22,8 @@ final class TokenCircle {
 
     private static final List<String> NON_MEMBER_STATES = List.of("JOINING", "LEFT", "DECOMMISSIONED");
     private static final int SLOTS = 720;
+
+    /** The size of the token space of RandomPartitioner, 2^127. */
     private static final BigDecimal RANDOM_SIZE = new BigDecimal("170141183460469231731687303715884105728");
 
     private TokenCircle() {}
@@ -40,7 +42,7 @@ final class TokenCircle {
         }
     }
 
-    private record Place(NodeId node, Token token) {}
+    private record OwnedToken(NodeId node, Token token) {}
 
     static boolean isOwner(NodeRun node) {
         return !node.tokens().isEmpty() && !NON_MEMBER_STATES.contains(node.state());
@@ -86,19 +88,19 @@ final class TokenCircle {
                 shares.get(slot % SLOTS).merge(arc.node(), share, Double::sum);
             }
         }
-        return merged(shares.stream().map(TokenCircle::largestOwner).toList());
+        return mergeSlots(shares.stream().map(TokenCircle::largestOwner).toList());
     }
 
-    private static List<Arc> merged(List<NodeId> slots) {
-        var merged = new ArrayList<Arc>();
+    private static List<Arc> mergeSlots(List<NodeId> slots) {
+        var arcs = new ArrayList<Arc>();
         int from = 0;
         for (int slot = 1; slot <= slots.size(); slot++) {
             if (slot == slots.size() || !slots.get(slot).equals(slots.get(from))) {
-                merged.add(new Arc(slots.get(from), (double) from / SLOTS, (double) slot / SLOTS));
+                arcs.add(new Arc(slots.get(from), (double) from / SLOTS, (double) slot / SLOTS));
                 from = slot;
             }
         }
-        return merged;
+        return arcs;
     }
 
     private static NodeId largestOwner(SortedMap<NodeId, Double> shares) {
@@ -108,18 +110,19 @@ final class TokenCircle {
                 .getKey();
     }
 
-    private static List<Arc> arcs(List<NodeRun> nodes, Predicate<NodeRun> drawn) {
-        var places = nodes.stream()
-                .filter(drawn)
-                .flatMap(node -> node.tokens().stream().map(token -> new Place(node.node(), token)))
-                .sorted(Comparator.comparing(Place::token).thenComparing(Place::node))
+    private static List<Arc> arcs(List<NodeRun> nodes, Predicate<NodeRun> isDrawn) {
+        var sortedTokens = nodes.stream()
+                .filter(isDrawn)
+                .flatMap(node -> node.tokens().stream().map(token -> new OwnedToken(node.node(), token)))
+                .sorted(Comparator.comparing(OwnedToken::token).thenComparing(OwnedToken::node))
                 .toList();
         var arcs = new ArrayList<Arc>();
-        for (int i = 0; i < places.size(); i++) {
-            double to = turn(places, i);
-            double from = turn(places, (i + places.size() - 1) % places.size());
+        for (int i = 0; i < sortedTokens.size(); i++) {
+            double to = turn(sortedTokens, i);
+            double from = turn(sortedTokens, (i + sortedTokens.size() - 1) % sortedTokens.size());
+            // The first arc wraps around the top. Any other arc that does not advance belongs to a duplicate token.
             double wrappedTo = i == 0 ? to + 1 : from;
-            arcs.add(new Arc(places.get(i).node(), from, from < to ? to : wrappedTo));
+            arcs.add(new Arc(sortedTokens.get(i).node(), from, from < to ? to : wrappedTo));
         }
         return arcs;
     }
@@ -128,8 +131,8 @@ final class TokenCircle {
      * Returns a token's position as a fraction of a full turn. Numeric tokens are placed by value. String and byte
      * tokens have no distance, so they are spaced evenly.
      */
-    private static double turn(List<Place> places, int index) {
-        Token token = places.get(index).token();
+    private static double turn(List<OwnedToken> sortedTokens, int index) {
+        Token token = sortedTokens.get(index).token();
         if (token instanceof Token.LongToken murmur) {
             return murmur.value() / Math.pow(2, 64) + 0.5;
         }
@@ -138,6 +141,6 @@ final class TokenCircle {
                     .divide(RANDOM_SIZE, MathContext.DECIMAL64)
                     .doubleValue();
         }
-        return (double) index / places.size();
+        return (double) index / sortedTokens.size();
     }
 }

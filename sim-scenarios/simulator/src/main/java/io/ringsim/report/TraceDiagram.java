@@ -10,6 +10,7 @@ import io.ringsim.trace.TracedMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** Draws a trace as a sequence diagram. Between two nodes there is room to show the content of each message. */
@@ -17,14 +18,7 @@ final class TraceDiagram {
     private TraceDiagram() {}
 
     static SequenceDiagram of(String title, List<TraceRow> trace) {
-        var nodes = new TreeSet<String>(NaturalOrder.INSTANCE);
-        for (var row : trace) {
-            if (row instanceof TracedMessage message) {
-                nodes.addAll(List.of(message.from().value(), message.to().value()));
-            } else {
-                nodes.add(((TraceRow.Step) row).node().value());
-            }
-        }
+        var nodes = participants(trace);
         var rows = new ArrayList<Row>();
         Optional<String> phase = Optional.empty();
         for (var row : trace) {
@@ -40,16 +34,28 @@ final class TraceDiagram {
         return new SequenceDiagram(title, List.copyOf(nodes), rows);
     }
 
+    private static SortedSet<String> participants(List<TraceRow> trace) {
+        var nodes = new TreeSet<String>(NaturalOrder.INSTANCE);
+        for (var row : trace) {
+            if (row instanceof TracedMessage message) {
+                nodes.addAll(List.of(message.from().value(), message.to().value()));
+            } else {
+                nodes.add(((TraceRow.Step) row).node().value());
+            }
+        }
+        return nodes;
+    }
+
     private static Row arrow(TracedMessage message, boolean showsContent) {
-        boolean isClean = message.trouble().isEmpty();
+        boolean isUndisturbed = message.trouble().isEmpty();
         boolean hasFailed = message.isRetry() || message.verb().equals("SESSION_FAILED");
-        var deliveryStyle = isClean ? Style.NORMAL : Style.LATE;
+        var deliveryStyle = isUndisturbed ? Style.NORMAL : Style.LATE;
         var style = hasFailed ? Style.FAILED : deliveryStyle;
         return new Row(
                 Amounts.timestamp(message.sent()),
                 message.from().value(),
                 message.to().value(),
-                message.verb() + (isClean ? "" : ": " + message.trouble()),
+                message.verb() + (isUndisturbed ? "" : ": " + message.trouble()),
                 message.verb() + " " + message.text(),
                 message.arrived().isEmpty() ? Style.LOST : style,
                 message.isRetry(),

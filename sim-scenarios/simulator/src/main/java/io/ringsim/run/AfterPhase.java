@@ -35,31 +35,40 @@ final class AfterPhase {
         boolean hasTraffic = ring.traffic().isActive()
                 && parts.traffic.requests().series().stream()
                         .anyMatch(series -> series.rate().at(ring.now()) > 0);
-        // An operation that hangs has not left a ring, and its duration would grow.
-        if (!hasTraffic || lengthMax.isZero() || !ring.unfinishedOperations().isEmpty() || !settlesInTime()) {
-            return parts.progress.end();
+        // With an unfinished operation there is no final ring, and the operation's duration would grow.
+        boolean isNeeded =
+                hasTraffic && !lengthMax.isZero() && ring.unfinishedOperations().isEmpty();
+        if (isNeeded && settleBeforeDeadline()) {
+            freezeData();
+            runUntilStable(lengthMax);
         }
+        return parts.progress.end();
+    }
+
+    private void freezeData() {
         parts.clients.all().forEach(workload -> workload.clients().stop());
         ring.traffic().freezeData();
         parts.sampler.endBacklogs();
-        var began = ring.now();
-        var changed = Period.spanning(parts.changes()).map(Period::until).orElse(Duration.ZERO);
-        var end = Collections.max(List.of(changed.plus(Phase.RECOVERY_TIME), began.plus(STABLE_MIN)));
-        while (ring.now().minus(began).compareTo(lengthMax) < 0 && !parts.progress.isStopped()) {
+    }
+
+    private void runUntilStable(Duration lengthMax) {
+        var start = ring.now();
+        var lastChangeEnd = Period.spanning(parts.changes()).map(Period::until).orElse(Duration.ZERO);
+        var end = Collections.max(List.of(lastChangeEnd.plus(Phase.RECOVERY_TIME), start.plus(STABLE_MIN)));
+        while (ring.now().minus(start).compareTo(lengthMax) < 0 && !parts.progress.isStopped()) {
             if (isLoadChanging()) {
                 end = Collections.max(List.of(end, ring.now().plus(STABLE_MIN)));
             } else if (ring.now().compareTo(end) >= 0) {
                 break;
             }
             limits.runFor(SettlingPhase.STEP);
-            parts.settling.setExtension(new Period(began, ring.now()));
+            parts.settling.setExtension(new Period(start, ring.now()));
             parts.scheduledChecks.runDue(ring.now());
         }
-        return parts.progress.end();
     }
 
     /** The extension does not count against a deadline, so a ring that has one must settle first. */
-    private boolean settlesInTime() {
+    private boolean settleBeforeDeadline() {
         while (limits.deadline().isPresent() && !parts.settling.unsettled().isEmpty()) {
             if (limits.isPastDeadline() || !limits.runFor(SettlingPhase.STEP)) {
                 return false;

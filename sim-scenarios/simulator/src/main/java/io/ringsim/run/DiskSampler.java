@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  */
 final class DiskSampler implements DiskGauges.Source {
     /** A range whose ends differ by a smaller factor is not reported. */
-    private static final double NARROW = 1.01;
+    private static final double REPORTED_RANGE_FACTOR_MIN = 1.01;
 
     /** The rows of all nodes together are about this many at most, so a larger ring gets fewer windows. */
     private static final int ROWS_MAX = 20_000;
@@ -43,7 +43,7 @@ final class DiskSampler implements DiskGauges.Source {
     private static final int WINDOWS_MAX = 400;
 
     private final RingInspector ring;
-    private final DiskGauges ofRing;
+    private final DiskGauges ringGauges;
 
     /** The samples of each node that differ from the previous one. */
     private final Map<NodeId, List<Level>> samples = new LinkedHashMap<>();
@@ -51,18 +51,18 @@ final class DiskSampler implements DiskGauges.Source {
     private final Map<NodeId, Long> initialBytes = new HashMap<>();
 
     /** The time of the simulation's clock at which the run began. */
-    private final long origin;
+    private final long originNanos;
 
     private boolean includesComingCompactions;
 
     DiskSampler(RingInspector ring) {
         this.ring = ring;
 
-        this.origin = ring.clock().nanos() - ring.now().toNanos();
+        this.originNanos = ring.clock().nanos() - ring.now().toNanos();
         ring.nodes()
                 .forEach(node ->
                         initialBytes.put(node.id(), node.sizedDisk().usage().bytes()));
-        this.ofRing = withForecasts(Optional.empty());
+        this.ringGauges = withForecasts(Optional.empty());
     }
 
     private DiskGauges withForecasts(Optional<NodeId> node) {
@@ -85,7 +85,7 @@ final class DiskSampler implements DiskGauges.Source {
     @Override
     public DiskGauges of(String name) {
         if (name.isEmpty()) {
-            return ofRing;
+            return ringGauges;
         }
         var node = new NodeId(name);
         var gauges = withForecasts(Optional.of(node));
@@ -95,14 +95,14 @@ final class DiskSampler implements DiskGauges.Source {
 
     /** A peak between two samples, such as the copy that a cleanup writes, precedes the current value at one instant. */
     void sample() {
-        add(SizedDisk::takePeak);
-        add(SizedDisk::usage);
+        sampleNodes(SizedDisk::takePeak);
+        sampleNodes(SizedDisk::usage);
     }
 
-    private void add(Function<SizedDisk, DiskUsage> used) {
+    private void sampleNodes(Function<SizedDisk, DiskUsage> usageOf) {
         var present = new ArrayList<Level>();
         for (var node : ring.nodes()) {
-            var usage = node.isPresent() ? used.apply(node.sizedDisk()) : DiskUsage.NONE;
+            var usage = node.isPresent() ? usageOf.apply(node.sizedDisk()) : DiskUsage.NONE;
             var level = new Level(
                     node.id(),
                     node.capacity().orElse(Long.MAX_VALUE),
@@ -117,7 +117,7 @@ final class DiskSampler implements DiskGauges.Source {
                 present.add(level);
             }
         }
-        addTo(ofRing, present, ring.now());
+        addTo(ringGauges, present, ring.now());
     }
 
     private static void addTo(DiskGauges gauges, List<Level> levels, Duration at) {
@@ -134,7 +134,7 @@ final class DiskSampler implements DiskGauges.Source {
     }
 
     private Duration timeOf(Level level) {
-        return Duration.ofNanos(Math.max(0, level.nanos() - origin));
+        return Duration.ofNanos(Math.max(0, level.nanos() - originNanos));
     }
 
     @Override
@@ -148,14 +148,18 @@ final class DiskSampler implements DiskGauges.Source {
                     .map(this::historyWith)
                     .orElse(List.of());
             forecasts.put(node, history);
-            end = history.isEmpty()
-                    ? end
-                    : Math.max(end, history.get(history.size() - 1).nanos());
+            if (!history.isEmpty()) {
+                end = Math.max(end, history.get(history.size() - 1).nanos());
+            }
         }
-        long window = 1 + (end - origin) / Math.max(WINDOWS_MIN, Math.min(WINDOWS_MAX, ROWS_MAX / samples.size()));
+
+        int windowCount = Math.max(WINDOWS_MIN, Math.min(WINDOWS_MAX, ROWS_MAX / samples.size()));
+        long window = 1 + (end - originNanos) / windowCount;
         var rows = new ArrayList<DiskRow>();
-        samples.forEach((node, nodeSamples) ->
-                addRows(nodeSamples, withGrowingCopies(forecasts.getOrDefault(node, List.of()), window), window, rows));
+        samples.forEach((node, nodeSamples) -> {
+            var forecast = withGrowingCopies(forecasts.getOrDefault(node, List.of()), window);
+            addRows(Disk.of(nodeSamples.get(0)), merge(nodeSamples, forecast), window, rows);
+        });
         return rows;
     }
 
@@ -189,8 +193,8 @@ final class DiskSampler implements DiskGauges.Source {
         return levels;
     }
 
-    /** Adds the rows of one node: for each window with a change, the highest use in it, and then the use that it leaves. */
-    private void addRows(List<Level> sampled, List<Level> forecast, long window, List<DiskRow> rows) {
+    /** Returns the samples and the forecast of one node as one history, in order of time. */
+    private static List<Level> merge(List<Level> sampled, List<Level> forecast) {
         var levels = new ArrayList<>(forecast);
         // The samples lack the copies of the forecast's compactions, so they count only where none is running.
         var forecastAt = new TreeMap<Long, DiskUsage>(Collections.singletonMap(Long.MIN_VALUE, DiskUsage.NONE));
@@ -203,15 +207,19 @@ final class DiskSampler implements DiskGauges.Source {
             }
         }
         levels.sort(Comparator.comparingLong(Level::nanos));
+        return levels;
+    }
+
+    /** Adds the rows of one disk: for each window with a change, the highest use in it, and then the use at its end. */
+    private void addRows(Disk disk, List<Level> levels, long window, List<DiskRow> rows) {
         var byWindow = new TreeMap<Long, DiskUsage>();
         for (var level : levels) {
             long index = timeOf(level).toNanos() / window;
             byWindow.merge(index, level.usage(), DiskUsage::max);
             byWindow.put(index + 1, level.usage());
         }
-        var first = Disk.of(sampled.get(0));
         byWindow.forEach((index, usage) -> rows.add(DiskRow.of(
-                first.node(), Duration.ofNanos(index * window), first.capacity().orElse(0L), usage)));
+                disk.node(), Duration.ofNanos(index * window), disk.capacity().orElse(0L), usage)));
     }
 
     /** Samples the peaks of the compactions that are left, which could take many hours of virtual time. */
@@ -226,8 +234,8 @@ final class DiskSampler implements DiskGauges.Source {
     private DiskForecast.Interval intervalOf(Period period) {
         boolean isOpen = includesComingCompactions && period.until().compareTo(ring.now()) >= 0;
         return new DiskForecast.Interval(
-                origin + period.from().toNanos(),
-                isOpen ? Long.MAX_VALUE : origin + period.until().toNanos());
+                originNanos + period.from().toNanos(),
+                isOpen ? Long.MAX_VALUE : originNanos + period.until().toNanos());
     }
 
     private Optional<DiskForecast.Range> range(List<Period> periods, Measure measure, Optional<NodeId> node) {
@@ -269,8 +277,8 @@ final class DiskSampler implements DiskGauges.Source {
 
     /** Returns the disk of a sample that a function selects from the ring's gauge. */
     Optional<Disk> fullest(Function<Gauge, Optional<Gauge.Sample>> selector) {
-        var byShare = selector.apply(ofRing.percent);
-        return byShare.or(() -> selector.apply(ofRing.bytes)).map(sample -> {
+        var byShare = selector.apply(ringGauges.percent);
+        return byShare.or(() -> selector.apply(ringGauges.bytes)).map(sample -> {
             var node = ring.node(sample.node().orElseThrow());
             double bytes = byShare.isPresent()
                     ? sample.highest() / 100 * node.capacity().orElseThrow()
@@ -291,13 +299,7 @@ final class DiskSampler implements DiskGauges.Source {
                 .forEach(node ->
                         required.add(new Disk(node.id(), node.sizedDisk().requiredPeak(), node.capacity())));
         forecast.ifPresent(range -> required.add(Disk.of(range.required())));
-        var ends = forecast.filter(
-                        range -> range.high().share() > NARROW * range.low().share())
-                // A disk that no layout affects can be fuller than the low end.
-                .map(range -> List.of(
-                        range.judged().node().equals(peak.node()) ? Disk.of(range.low()) : peak, Disk.of(range.high())))
-                .filter(range -> Disk.BY_FULLNESS.compare(range.get(1), peak) >= 0)
-                .orElse(List.of());
+        var ends = forecast.map(range -> reportedEnds(range, peak)).orElse(List.of());
         return new DiskUse(
                 peak.node(),
                 peak.capacity(),
@@ -308,6 +310,19 @@ final class DiskSampler implements DiskGauges.Source {
                 copies.cleanup(),
                 required.stream().max(Disk.BY_FULLNESS),
                 ends);
+    }
+
+    /** Returns the low and the high end of a forecast, or no disks if the range is narrow or lies below the peak. */
+    private static List<Disk> reportedEnds(DiskForecast.Range range, Disk peak) {
+        boolean isWide =
+                range.high().share() > REPORTED_RANGE_FACTOR_MIN * range.low().share();
+        if (!isWide) {
+            return List.of();
+        }
+        // A disk that no layout affects can be fuller than the low end.
+        var low = range.judged().node().equals(peak.node()) ? Disk.of(range.low()) : peak;
+        var high = Disk.of(range.high());
+        return Disk.BY_FULLNESS.compare(high, peak) >= 0 ? List.of(low, high) : List.of();
     }
 
     /** Returns the highest required space of any layout, unless that disk has already failed an operation. */

@@ -35,8 +35,11 @@ record FailureShares(TrafficRouter router, boolean isWrite, Map<Group, Navigable
 
         /** Returns the error that a request is certain to have, or an empty string. */
         String errorOf(RequestTargets targets) {
-            if (isPaused || targets.contacts().isEmpty()) {
-                return isPaused ? MeasuredRequest.CLIENT_TIMEOUT : UNAVAILABLE;
+            if (isPaused) {
+                return MeasuredRequest.CLIENT_TIMEOUT;
+            }
+            if (targets.contacts().isEmpty()) {
+                return UNAVAILABLE;
             }
             if (late.isEmpty()) {
                 return "";
@@ -58,24 +61,36 @@ record FailureShares(TrafficRouter router, boolean isWrite, Map<Group, Navigable
         int coordinators = groups.values().stream().mapToInt(Set::size).sum();
         var shares = new LinkedHashMap<Outcome, Double>();
         for (var segment : router.segments()) {
-            var counts = new LinkedHashMap<Outcome, Integer>();
-            groups.forEach((group, members) -> segment.representatives(members).forEach((node, count) -> {
-                var targets = router.plan(isWrite, segment, node, Predicate.not(group.down::contains));
-                counts.merge(new Outcome(group.location.datacenter(), group.errorOf(targets)), count, Integer::sum);
-            }));
+            var counts = countCoordinators(segment);
             double unavailable = counts.entrySet().stream()
                     .filter(entry -> entry.getKey().error.equals(UNAVAILABLE))
                     .mapToInt(Map.Entry::getValue)
                     .sum();
             counts.forEach((outcome, count) -> {
-                double others = coordinators - 1;
-                double afterRetry =
-                        outcome.error.equals(UNAVAILABLE) ? (unavailable - 1) / others : 1 + unavailable / others;
+                double otherCoordinators = coordinators - 1;
+                double retryFactor = outcome.error.equals(UNAVAILABLE)
+                        ? (unavailable - 1) / otherCoordinators
+                        : 1 + unavailable / otherCoordinators;
                 shares.merge(
-                        outcome, segment.share() * count / coordinators * (others == 0 ? 1 : afterRetry), Double::sum);
+                        outcome,
+                        segment.share() * count / coordinators * (otherCoordinators == 0 ? 1 : retryFactor),
+                        Double::sum);
             });
         }
         shares.values().removeIf(share -> share == 0);
         return shares;
+    }
+
+    /** Returns the number of coordinators at which the first attempt of a request for the segment has each outcome. */
+    private Map<Outcome, Integer> countCoordinators(TrafficRouter.Segment segment) {
+        var counts = new LinkedHashMap<Outcome, Integer>();
+        for (var entry : groups.entrySet()) {
+            Group group = entry.getKey();
+            segment.representatives(entry.getValue()).forEach((node, count) -> {
+                var targets = router.plan(isWrite, segment, node, Predicate.not(group.down::contains));
+                counts.merge(new Outcome(group.location.datacenter(), group.errorOf(targets)), count, Integer::sum);
+            });
+        }
+        return counts;
     }
 }

@@ -47,7 +47,7 @@ final class FaultInjector implements InjectionContext {
         }
 
         /** Returns false for a permanent crash, which does not prevent the ring from settling. */
-        private boolean disturbs() {
+        private boolean preventsSettling() {
             return endsAt.isPresent() || fault.crashed().isEmpty();
         }
     }
@@ -56,46 +56,48 @@ final class FaultInjector implements InjectionContext {
     private static final class StepFaults implements StepProgress {
         private final List<ActiveFault> faults = new ArrayList<>();
         private Duration lastInjection = Duration.ZERO;
-        private int pending;
+        private int pendingInjections;
 
         @Override
         public Optional<Duration> ended() {
-            return pending > 0 || faults.stream().anyMatch(injected -> injected.ended.isEmpty())
-                    ? Optional.empty()
-                    : Stream.concat(
-                                    Stream.of(lastInjection),
-                                    faults.stream().flatMap(injected -> injected.ended.stream()))
-                            .max(Comparator.naturalOrder());
+            if (pendingInjections > 0 || faults.stream().anyMatch(injected -> injected.ended.isEmpty())) {
+                return Optional.empty();
+            }
+            var endTimes = faults.stream().flatMap(injected -> injected.ended.stream());
+            return Stream.concat(Stream.of(lastInjection), endTimes).max(Comparator.naturalOrder());
         }
 
         @Override
         public boolean isFinished() {
-            return pending == 0
+            return pendingInjections == 0
                     && faults.stream().allMatch(injected -> injected.ended.isPresent() || injected.endsAt.isEmpty());
         }
     }
 
-    /** Stops a custom fault that schedules itself for ever. */
-    private static final int SCHEDULED_MAX = 10_000;
+    /** The limit that stops a custom fault which schedules itself for ever. */
+    private static final int PLUGIN_FAULTS_MAX = 10_000;
 
     private final RunningRing ring;
-    private final RunSchedule agenda;
+    private final RunSchedule schedule;
     private final RunLog log;
     private final Model model;
     private final Randomness random;
     private final FaultHistory history;
-    private final Consumer<FaultPlugin> plugins;
+    private final Consumer<FaultPlugin> pluginRunner;
     private final List<ActiveFault> active = new ArrayList<>();
     private Duration lastChange = Duration.ZERO;
-    private StepFaults currentStep = new StepFaults();
-    private int scheduled;
-    private int pending;
 
-    FaultInjector(RunningRing ring, RunSchedule agenda, RunLog log, Model model, Consumer<FaultPlugin> plugins) {
-        this.plugins = plugins;
+    /** The step that is injecting a fault. The fault calls back {@link #recordStart}, which assigns it to this step. */
+    private StepFaults currentStep = new StepFaults();
+
+    private int pluginFaultCount;
+    private int pendingInjections;
+
+    FaultInjector(RunningRing ring, RunSchedule schedule, RunLog log, Model model, Consumer<FaultPlugin> pluginRunner) {
+        this.pluginRunner = pluginRunner;
         this.history = log.faults();
         this.ring = ring;
-        this.agenda = agenda;
+        this.schedule = schedule;
         this.log = log;
         this.model = model;
         this.random = Randomness.of(ring.seed()).fork("custom faults");
@@ -124,11 +126,11 @@ final class FaultInjector implements InjectionContext {
         var fault = parse(step);
         countPluginFault();
         var owner = currentStep;
-        owner.pending++;
-        pending++;
-        agenda.at(ring.now().plus(delay), () -> {
-            owner.pending--;
-            pending--;
+        owner.pendingInjections++;
+        pendingInjections++;
+        schedule.at(ring.now().plus(delay), () -> {
+            owner.pendingInjections--;
+            pendingInjections--;
             lastChange = ring.now();
             injectFor(owner, fault);
         });
@@ -152,7 +154,7 @@ final class FaultInjector implements InjectionContext {
 
     @Override
     public void run(FaultPlugin plugin) {
-        plugins.accept(plugin);
+        pluginRunner.accept(plugin);
     }
 
     /** Injects a fault that a plug-in has requested by a call on the ring. Returns the action that ends it after a delay. */
@@ -170,8 +172,9 @@ final class FaultInjector implements InjectionContext {
     }
 
     private void countPluginFault() {
-        if (++scheduled > SCHEDULED_MAX) {
-            throw new IllegalStateException("plug-ins may inject at most " + SCHEDULED_MAX + " faults in a run");
+        pluginFaultCount++;
+        if (pluginFaultCount > PLUGIN_FAULTS_MAX) {
+            throw new IllegalStateException("plug-ins may inject at most " + PLUGIN_FAULTS_MAX + " faults in a run");
         }
     }
 
@@ -195,7 +198,7 @@ final class FaultInjector implements InjectionContext {
     private void endAfter(ActiveFault injected, Duration delay) {
         var time = ring.now().plus(delay);
         injected.endsAt = Optional.of(time);
-        agenda.at(time, () -> injected.endsAt.filter(time::equals).ifPresent(due -> end(injected)));
+        schedule.at(time, () -> injected.endsAt.filter(time::equals).ifPresent(due -> end(injected)));
     }
 
     /** Returns a snapshot of the active faults, oldest first. */
@@ -259,7 +262,7 @@ final class FaultInjector implements InjectionContext {
      * Returns the time since which no fault has been active, or empty if one still is. Permanent crashes are ignored.
      */
     Optional<Duration> faultFreeSince() {
-        return pending > 0 || active.stream().anyMatch(ActiveFault::disturbs)
+        return pendingInjections > 0 || active.stream().anyMatch(ActiveFault::preventsSettling)
                 ? Optional.empty()
                 : Optional.of(lastChange);
     }
@@ -283,14 +286,14 @@ final class FaultInjector implements InjectionContext {
     List<RequestConditions.LinkFault> onLinks(Duration horizon) {
         var faults = new ArrayList<RequestConditions.LinkFault>();
         for (var injected : active) {
-            long left = injected.endsAt
+            long nanosLeft = injected.endsAt
                     .map(end -> end.minus(ring.now()))
                     .filter(time -> time.compareTo(horizon) <= 0)
                     .map(Duration::toNanos)
                     .orElse(RequestConditions.NEVER);
             switch (injected.period.isActive() ? injected.fault.impact() : Impact.NONE) {
                 case PAUSED, PARTITION, HOLD ->
-                    faults.add(new RequestConditions.LinkFault(injected.fault, injected.period.links(), left));
+                    faults.add(new RequestConditions.LinkFault(injected.fault, injected.period.links(), nanosLeft));
                 case LOSS, DELAY, BANDWIDTH, REQUEST_MESSAGES ->
                     faults.add(new RequestConditions.LinkFault(injected.fault, injected.period.links(), 0));
                 default -> {}
@@ -301,7 +304,7 @@ final class FaultInjector implements InjectionContext {
 
     /** Returns whether an active fault will end by itself. */
     boolean isAnyEndScheduled() {
-        return pending > 0 || active.stream().anyMatch(injected -> injected.endsAt.isPresent());
+        return pendingInjections > 0 || active.stream().anyMatch(injected -> injected.endsAt.isPresent());
     }
 
     /** Returns the time at which a fault last started or ended. */

@@ -37,10 +37,10 @@ final class FollowUps {
     private final SortedMap<NodeId, Step> unconfirmedDepartures = new TreeMap<>();
 
     /** A step after which replicas may lack data. Later operations propagate such a gap to other nodes. */
-    private Optional<Step> doubtful = Optional.empty();
+    private Optional<Step> lastStepWithGaps = Optional.empty();
 
     private String repairReason = "";
-    private final List<TrackedOperation> doubtfulOperations = new ArrayList<>();
+    private final List<TrackedOperation> operationsWithGaps = new ArrayList<>();
 
     FollowUps(RunningRing ring) {
         this.ring = ring;
@@ -62,15 +62,15 @@ final class FollowUps {
                 : List.<MissingData>of();
         boolean isUnreported = operation.wasInterrupted() && removesNode;
         if (isUnreported || !missing.isEmpty() || operation.has(Effect.SKIPS_STREAMING)) {
-            doubtful = Optional.of(step);
+            lastStepWithGaps = Optional.of(step);
             repairReason = "a step with retry makes up for the data that " + (isUnreported ? "the interrupted " : "")
                     + operation + " may not have streamed";
-            doubtfulOperations.add(operation);
+            operationsWithGaps.add(operation);
         }
         return missing.stream()
                 .map(MissingData::replica)
                 .distinct()
-                .map(replica -> like(
+                .map(replica -> followUpOf(
                         step,
                         new Repair(replica, RepairOptions.ALL),
                         "the retried " + operation + " reported missing data"))
@@ -83,11 +83,11 @@ final class FollowUps {
      */
     List<Added> removals() {
         var steps = unconfirmedDepartures.entrySet().stream()
-                .filter(left -> isStillListed(left.getKey()))
-                .map(left -> like(
-                        left.getValue(),
-                        new RemoveNode(left.getKey()),
-                        left.getKey() + " has left but its peers still list it"))
+                .filter(departure -> isStillListed(departure.getKey()))
+                .map(departure -> followUpOf(
+                        departure.getValue(),
+                        new RemoveNode(departure.getKey()),
+                        departure.getKey() + " has left but its peers still list it"))
                 .toList();
         steps.forEach(added -> unconfirmedDepartures.remove(added.step().node().orElseThrow()));
         return steps;
@@ -121,20 +121,21 @@ final class FollowUps {
         var keyspaces = ring.design().keyspaces().stream().map(Keyspace::name).toList();
         // A repair of the other keyspaces would hide their losses from the checks.
         var affected = keyspaces.stream()
-                .filter(name -> doubtfulOperations.stream().anyMatch(operation -> operation.concerns(name)))
+                .filter(name -> operationsWithGaps.stream().anyMatch(operation -> operation.concerns(name)))
                 .toList();
-        var only = affected.equals(keyspaces) ? new String[0] : affected.toArray(String[]::new);
-        var steps = doubtful.stream()
+        var keyspaceFilter = affected.equals(keyspaces) ? new String[0] : affected.toArray(String[]::new);
+        var steps = lastStepWithGaps.stream()
                 .flatMap(step -> ring.nodes().stream()
                         .filter(node -> node.isRunning() && node.mode() == Mode.NORMAL)
-                        .map(node -> like(step, Repair.of(node.id().value()).withKeyspaces(only), repairReason)))
+                        .map(node -> followUpOf(
+                                step, Repair.of(node.id().value()).withKeyspaces(keyspaceFilter), repairReason)))
                 .toList();
-        doubtful = Optional.empty();
+        lastStepWithGaps = Optional.empty();
         return steps;
     }
 
-    private Added like(Step persistent, Request request, String reason) {
-        var step = new Step(new Step.At(ring.now()), new OperatorAction.Requested(request), persistent.retry());
+    private Added followUpOf(Step retriedStep, Request request, String reason) {
+        var step = new Step(new Step.At(ring.now()), new OperatorAction.Requested(request), retriedStep.retry());
         return new Added(step, reason);
     }
 }

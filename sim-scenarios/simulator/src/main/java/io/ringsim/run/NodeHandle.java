@@ -119,13 +119,15 @@ record NodeHandle(RingHandle ring, NodeId id) implements SimulatedNode {
 
     @Override
     public void resume() {
-        ring.control().clear(fault -> fault instanceof Pause pause && process().contains(pause.node()));
+        ring.control()
+                .clear(fault -> fault instanceof Pause pause && processNodes().contains(pause.node()));
     }
 
     @Override
     public void setClock(Duration ahead) {
         ring.control()
-                .clear(fault -> fault instanceof ClockSkew skew && process().contains(skew.node()));
+                .clear(fault ->
+                        fault instanceof ClockSkew skew && processNodes().contains(skew.node()));
         if (!ahead.isZero()) {
             ring.inject(new ClockSkew(node().id(), ahead, Optional.empty()));
         }
@@ -134,13 +136,13 @@ record NodeHandle(RingHandle ring, NodeId id) implements SimulatedNode {
     @Override
     public InjectedFault crash() {
         require(isRunning(), "is not running");
-        return ring.inject(new Crash(process(), Optional.empty()));
+        return ring.inject(new Crash(processNodes(), Optional.empty()));
     }
 
     @Override
     public void loseDisk() {
         require(!isRunning(), "is running; crash it first");
-        ring.inject(new Crash(Crash.Kind.LOSE_DISK, process(), Optional.empty()));
+        ring.inject(new Crash(Crash.Kind.LOSE_DISK, processNodes(), Optional.empty()));
     }
 
     @Override
@@ -156,7 +158,7 @@ record NodeHandle(RingHandle ring, NodeId id) implements SimulatedNode {
     }
 
     /** Returns the nodes that start, pause and stop together with this one. */
-    private List<NodeId> process() {
+    private List<NodeId> processNodes() {
         return node().sharingProcess().stream().map(RunningNode::id).toList();
     }
 

@@ -54,7 +54,7 @@ final class OperationDriver implements RingObserver {
 
     private final RunningRing ring;
     private final Operator operator;
-    private final RunSchedule agenda;
+    private final RunSchedule schedule;
     private final RunLog log;
     private final ExpectationChecker checker;
     private final SettlingTracker settling;
@@ -62,33 +62,33 @@ final class OperationDriver implements RingObserver {
     private final FaultInjector faults;
     private final FollowUps followUps;
     /** The nodes that are stopped until a dead member has been replaced or removed. */
-    private final NavigableSet<NodeId> stopped = new TreeSet<>();
+    private final NavigableSet<NodeId> stoppedNodes = new TreeSet<>();
 
     /** The operations that are retried until they complete. */
-    private final IdentityHashMap<TrackedOperation, Step> retried = new IdentityHashMap<>();
+    private final IdentityHashMap<TrackedOperation, Step> stepsByRetriedOperation = new IdentityHashMap<>();
 
     /** The steps with retries, by operation name and node. An attempt that the node begins by itself belongs to them too. */
     private final SortedMap<String, Step> retriedSteps = new TreeMap<>();
 
     /** The operations of a running test, which may still inspect their outcomes. */
-    private final List<RunLog.RequestedOperation> deferred = new ArrayList<>();
+    private final List<RunLog.RequestedOperation> deferredOperations = new ArrayList<>();
 
     /** The refused requests of a test that are not in its timeline, so that no expectation can name them. */
-    private final List<TrackedOperation> withoutStep = new ArrayList<>();
+    private final List<TrackedOperation> refusalsWithoutStep = new ArrayList<>();
 
     /** The operations whose outcomes the test has accepted. */
-    private final List<RunLog.RequestedOperation> handled = new ArrayList<>();
+    private final List<RunLog.RequestedOperation> handledOperations = new ArrayList<>();
 
     /** The progress of the latest attempt of each step. */
-    private final IdentityHashMap<Step, StepProgress> attempts = new IdentityHashMap<>();
+    private final IdentityHashMap<Step, StepProgress> latestAttempts = new IdentityHashMap<>();
 
     /** The joins that a node began at its start, and whose outcome is that of a later step. */
-    private final IdentityHashMap<TrackedOperation, RunLog.RequestedOperation> awaited = new IdentityHashMap<>();
+    private final IdentityHashMap<TrackedOperation, RunLog.RequestedOperation> awaitedJoins = new IdentityHashMap<>();
 
     OperationDriver(
             RunningRing ring,
             Operator operator,
-            RunSchedule agenda,
+            RunSchedule schedule,
             RunLog log,
             ExpectationChecker checker,
             SettlingTracker settling,
@@ -96,7 +96,7 @@ final class OperationDriver implements RingObserver {
             FaultInjector faults) {
         this.ring = ring;
         this.operator = operator;
-        this.agenda = agenda;
+        this.schedule = schedule;
         this.log = log;
         this.checker = checker;
         this.settling = settling;
@@ -113,27 +113,33 @@ final class OperationDriver implements RingObserver {
                 restart(joining.get(), resume.resetProgress().get());
             }
         }
-        var begun = operator.begin(operation);
-        ring.steadyState().end();
-        log.requested(ring.now(), operation.name(), begun);
-        log.effects().onStep(step, begun);
-        if (begun.isAutomatic() && !ring.deployment().joinsAutomatically()) {
-            awaited.put(begun, new RunLog.RequestedOperation(operation.name(), begun));
+
+        var tracked = begin(operation);
+        log.effects().onStep(step, tracked);
+        if (tracked.isAutomatic() && !ring.deployment().joinsAutomatically()) {
+            awaitedJoins.put(tracked, new RunLog.RequestedOperation(operation.name(), tracked));
         }
+
         // A removal that is forced still belongs to the step that began it.
         boolean isRetried =
-                step.retry().isPresent() && !(operation instanceof OperatorAction.ForceRemoval && begun.isBegun());
+                step.retry().isPresent() && !(operation instanceof OperatorAction.ForceRemoval && tracked.isBegun());
         if (isRetried) {
-            retried.put(begun, step);
-            retriedSteps.put(begun.toString(), step);
+            stepsByRetriedOperation.put(tracked, step);
+            retriedSteps.put(tracked.toString(), step);
         }
-        attempts.put(
-                step,
-                () -> begun.ended()
-                        .filter(any -> !isRetried
-                                || Expectation.Outcome.of(begun.outcome().orElseThrow())
-                                        == Expectation.Outcome.COMPLETED));
-        return () -> requireNonNull(attempts.get(step)).ended();
+        latestAttempts.put(step, () -> tracked.ended().filter(any -> !isRetried || hasCompleted(tracked)));
+        return () -> requireNonNull(latestAttempts.get(step)).ended();
+    }
+
+    private TrackedOperation begin(OperatorAction action) {
+        var operation = operator.begin(action);
+        ring.steadyState().end();
+        log.requested(ring.now(), action.name(), operation);
+        return operation;
+    }
+
+    private static boolean hasCompleted(TrackedOperation endedOperation) {
+        return Expectation.Outcome.of(endedOperation.outcome().orElseThrow()) == Expectation.Outcome.COMPLETED;
     }
 
     @Override
@@ -154,47 +160,46 @@ final class OperationDriver implements RingObserver {
 
     /** Starts an operation of a test. Its outcome is not checked before {@link #checkDeferred}. */
     TrackedOperation startForTest(OperatorAction action) {
-        var operation = operator.begin(action);
-        ring.steadyState().end();
-        log.requested(ring.now(), action.name(), operation);
-        deferred.add(new RunLog.RequestedOperation(action.name(), operation));
+        var operation = begin(action);
+        deferredOperations.add(new RunLog.RequestedOperation(action.name(), operation));
         return operation;
     }
 
     /** Refuses a request of a test without a step. It fails the run unless the test has seen its outcome. */
     TrackedOperation refuseForTest(Request request, Operation.Refused refusal) {
         var operation = TrackedOperation.refused(request.name(), request.node(), ring, refusal);
-        withoutStep.add(operation);
-        deferred.add(new RunLog.RequestedOperation(request.name(), operation));
+        refusalsWithoutStep.add(operation);
+        deferredOperations.add(new RunLog.RequestedOperation(request.name(), operation));
         return operation;
     }
 
     /** Checks the outcomes that the test has not handled. Returns the failures that it has handled, as expectations. */
     List<Expectation> checkDeferred(Predicate<TrackedOperation> wasHandled) {
         var expected = new ArrayList<Expectation>();
-        for (var requested : deferred) {
+        for (var requested : deferredOperations) {
             var operation = requested.operation();
             if (wasHandled.test(operation)) {
-                handled.add(requested);
+                handledOperations.add(requested);
                 operation
                         .outcome()
                         .map(Expectation.Outcome::of)
-                        .filter(ending -> ending != Expectation.Outcome.COMPLETED && !withoutStep.contains(operation))
+                        .filter(ending ->
+                                ending != Expectation.Outcome.COMPLETED && !refusalsWithoutStep.contains(operation))
                         .ifPresent(ending -> expected.add(
                                 new OperationEnds(requested.word(), operation.node(), ending, Optional.empty())));
             }
             if (operation.isDone() && !log.openOperations().contains(requested)) {
-                check(
+                checkOutcome(
                         requested,
                         operation.outcome().orElseThrow(),
                         operation.ended().orElseThrow());
             }
         }
-        deferred.clear();
+        deferredOperations.clear();
         return expected;
     }
 
-    private void check(RunLog.RequestedOperation requested, Outcome outcome, Duration at) {
+    private void checkOutcome(RunLog.RequestedOperation requested, Outcome outcome, Duration at) {
         boolean isExpected = isExpected(requested, Expectation.Outcome.of(outcome));
         invariants.report(Check.OPERATIONS_COMPLETE, OperationOutcomes.check(requested, outcome, isExpected), at);
     }
@@ -202,7 +207,7 @@ final class OperationDriver implements RingObserver {
     /** Retries an operation, unless its goal has been reached in the meantime. */
     private void retry(Step step, OperatorAction operation) {
         startSoon(followUps.removals());
-        if (!isForDead(operation) && hasPendingDeadMember()) {
+        if (!targetsDeadMember(operation) && hasPendingDeadMember()) {
             abort(operation);
             retryLater(step, operation);
             return;
@@ -212,7 +217,8 @@ final class OperationDriver implements RingObserver {
             return;
         }
         settling.retried(step);
-        if (stopped.remove(operation.node()) && !ring.node(operation.node()).hasLostDisk()) {
+        if (stoppedNodes.remove(operation.node())
+                && !ring.node(operation.node()).hasLostDisk()) {
             prepareRetry(new Start(operation.node()), operation.node());
         }
         if (!hasJoinedByItself(step) && !operator.isDone(operation, checker.members())) {
@@ -220,10 +226,10 @@ final class OperationDriver implements RingObserver {
                 log.add("restart", operation.node(), "the failed operation cannot be retried otherwise");
                 restart(ring.node(operation.node()), true);
             }
-            add(step, "the step did not complete and has the key retry");
+            startExtraStep(step, "the step did not complete and has the key retry");
         } else {
             var now = Optional.of(ring.now());
-            attempts.put(step, () -> now);
+            latestAttempts.put(step, () -> now);
         }
     }
 
@@ -241,7 +247,7 @@ final class OperationDriver implements RingObserver {
         boolean hasJoined = false;
         String attempt = "";
         for (var operation : ring.operations()) {
-            if (step.equals(retried.get(operation))) {
+            if (step.equals(stepsByRetriedOperation.get(operation))) {
                 attempt = operation.toString();
                 hasJoined = false;
             } else if (operation.isAutomatic() && operation.toString().equals(attempt)) {
@@ -274,24 +280,24 @@ final class OperationDriver implements RingObserver {
     }
 
     private void retryLater(Step step, OperatorAction operation) {
-        agenda.at(ring.now().plus(step.retry().orElseThrow()), () -> retry(step, operation));
+        schedule.at(ring.now().plus(step.retry().orElseThrow()), () -> retry(step, operation));
     }
 
-    private static boolean isForDead(OperatorAction operation) {
+    private static boolean targetsDeadMember(OperatorAction operation) {
         return operation instanceof OperatorAction.Replace || operation.evicts();
     }
 
     /** Returns whether a dead member still has to be replaced or removed. */
     private boolean hasPendingDeadMember() {
-        return attempts.keySet().stream()
+        return latestAttempts.keySet().stream()
                 .filter(step -> step.retry().isPresent())
                 .map(step -> (OperatorAction) step.action())
-                .filter(operation -> isForDead(operation) && !hasTakenThePlace(operation))
+                .filter(operation -> targetsDeadMember(operation) && !isCompletedReplacement(operation))
                 .anyMatch(operation -> !operator.isDone(operation, checker.members()));
     }
 
     /** A replacement stays done when its node later restarts or begins to leave. */
-    private boolean hasTakenThePlace(OperatorAction operation) {
+    private boolean isCompletedReplacement(OperatorAction operation) {
         return operation instanceof OperatorAction.Replace replace
                 && checker.members()
                         .filter(members -> members.isMember(replace.node()) && !members.isMember(replace.dead()))
@@ -304,12 +310,12 @@ final class OperationDriver implements RingObserver {
     }
 
     private boolean startSoon(List<FollowUps.Added> steps) {
-        steps.forEach(added -> agenda.at(ring.now(), () -> add(added.step(), added.reason())));
+        steps.forEach(added -> schedule.at(ring.now(), () -> startExtraStep(added.step(), added.reason())));
         return !steps.isEmpty();
     }
 
     /** Starts an operation that is not in the timeline. */
-    private void add(Step step, String reason) {
+    private void startExtraStep(Step step, String reason) {
         var operation = (OperatorAction) step.action();
         log.add(operation.name(), operation.node(), reason);
         start(step, operation);
@@ -321,8 +327,8 @@ final class OperationDriver implements RingObserver {
         fault.inject(faults);
     }
 
-    private void noteEnd(TrackedOperation operation) {
-        var step = retried.get(operation);
+    private void scheduleRepairsAfter(TrackedOperation operation) {
+        var step = stepsByRetriedOperation.get(operation);
         if (step == null && operation.isAutomatic() && !ring.deployment().joinsAutomatically()) {
             step = retriedSteps.get(operation.toString());
         }
@@ -332,33 +338,37 @@ final class OperationDriver implements RingObserver {
         }
     }
 
+    /** Stops or restarts the node of a failed operation if its state prevents a retry or blocks a replacement. */
     private void abort(OperatorAction failed) {
         if (ring.find(failed.node()).filter(this::isStuckMoving).isPresent()) {
             prepareRetry(new Crash(failed.node(), Optional.of(RESTART_DELAY)), failed.node());
             return;
         }
+
         boolean replacesItself = failed instanceof OperatorAction.Replace replace
                 && replace.isSameNode()
                 && !ring.deployment().joinsAutomatically();
-        if (!replacesItself && (isForDead(failed) || !hasPendingDeadMember())) {
+        if (!replacesItself && (targetsDeadMember(failed) || !hasPendingDeadMember())) {
             return;
         }
-        var mode = ring.nodes().stream()
-                .filter(node -> node.id().equals(failed.node()) && node.isRunning())
-                .filter(node ->
-                        node.operation().filter(other -> !other.isDone()).isEmpty())
-                .findFirst()
-                .map(RunningNode::mode);
+        var idleNode = ring.nodes().stream()
+                .filter(node -> node.id().equals(failed.node()) && node.isRunning() && isIdle(node))
+                .findFirst();
+        if (idleNode.isEmpty()) {
+            return;
+        }
+
+        Mode mode = idleNode.get().mode();
         if (replacesItself) {
-            // rejected before peers saw the new generation, which would overwrite their state of the old one
-            mode.filter(Mode.STARTING::equals)
-                    .ifPresent(any -> prepareRetry(new Crash(failed.node(), Optional.empty()), failed.node()));
-        } else if (mode.filter(
-                        current -> current == Mode.JOINING || (current == Mode.STARTING && hasBegunToJoin(failed)))
-                .isPresent()) {
-            stopped.add(failed.node());
+            // The node was rejected before its peers saw the new generation, which would overwrite their state of the
+            // old one.
+            if (mode == Mode.STARTING) {
+                prepareRetry(new Crash(failed.node(), Optional.empty()), failed.node());
+            }
+        } else if (mode == Mode.JOINING || (mode == Mode.STARTING && hasBegunToJoin(failed))) {
+            stoppedNodes.add(failed.node());
             prepareRetry(new Crash(failed.node(), Optional.empty()), failed.node());
-        } else if (mode.filter(Mode.LEAVING::equals).isPresent()) {
+        } else if (mode == Mode.LEAVING) {
             prepareRetry(new Crash(failed.node(), Optional.of(RESTART_DELAY)), failed.node());
         }
     }
@@ -378,39 +388,45 @@ final class OperationDriver implements RingObserver {
     /** Returns whether a move of the node has failed that the metadata log does not hold, so that only a restart undoes it. */
     private boolean isStuckMoving(RunningNode node) {
         return node.mode() == Mode.MOVING
-                && node.operation().filter(operation -> !operation.isDone()).isEmpty()
+                && isIdle(node)
                 && ring.peek(node)
                         .filter(state ->
                                 state.knowledge().placementOf(node.id()).isEmpty())
                         .isPresent();
     }
 
+    private static boolean isIdle(RunningNode node) {
+        return node.operation().filter(operation -> !operation.isDone()).isEmpty();
+    }
+
     /** Checks the outcome of each operation that has ended since the previous call, or schedules its retry. */
     void checkEnded() {
         for (var requested : log.openOperations()) {
-            requested.operation().outcome().ifPresent(outcome -> {
-                log.sessions()
-                        .failSessionsOfStoppedNodes(
-                                ring.now(), node -> ring.node(node).isRunning());
-                ring.steadyState().end();
-                log.ended(ring.now(), requested, outcome);
-                noteEnd(requested.operation());
-                if (isRetried(requested, outcome)) {
-                    var step = requireNonNull(retried.get(requested.operation()));
-                    settling.failed(
-                            step, requested.word() + " " + requested.operation().node() + ": " + outcome.reason());
+            requested.operation().outcome().ifPresent(outcome -> onEnded(requested, outcome));
+        }
+    }
 
-                    abort((OperatorAction) step.action());
-                    retryLater(step, (OperatorAction) step.action());
-                } else if (!deferred.contains(requested)) {
-                    check(awaited.getOrDefault(requested.operation(), requested), outcome, ring.now());
-                }
-            });
+    private void onEnded(RunLog.RequestedOperation requested, Outcome outcome) {
+        var operation = requested.operation();
+        log.sessions()
+                .failSessionsOfStoppedNodes(ring.now(), node -> ring.node(node).isRunning());
+        ring.steadyState().end();
+        log.ended(ring.now(), requested, outcome);
+        scheduleRepairsAfter(operation);
+
+        if (isRetried(requested, outcome)) {
+            var step = requireNonNull(stepsByRetriedOperation.get(operation));
+            var action = (OperatorAction) step.action();
+            settling.failed(step, requested.word() + " " + operation.node() + ": " + outcome.reason());
+            abort(action);
+            retryLater(step, action);
+        } else if (!deferredOperations.contains(requested)) {
+            checkOutcome(awaitedJoins.getOrDefault(operation, requested), outcome, ring.now());
         }
     }
 
     private boolean isRetried(RunLog.RequestedOperation requested, Outcome outcome) {
-        return retried.containsKey(requested.operation())
+        return stepsByRetriedOperation.containsKey(requested.operation())
                 && Expectation.Outcome.of(outcome) != Expectation.Outcome.COMPLETED;
     }
 
@@ -418,13 +434,13 @@ final class OperationDriver implements RingObserver {
      * Returns whether the outcome is acceptable: either the operation is retried, or the scenario expects the outcome.
      */
     boolean isExpected(RunLog.RequestedOperation requested, Expectation.Outcome outcome) {
-        return requested
-                        .operation()
-                        .outcome()
-                        .filter(end -> isRetried(requested, end))
-                        .isPresent()
-                || (requested.operation().isAutomatic() && !awaited.containsKey(requested.operation()))
-                || handled.contains(requested)
-                || checker.isExpected(awaited.getOrDefault(requested.operation(), requested), outcome);
+        var operation = requested.operation();
+        boolean willBeRetried =
+                operation.outcome().filter(end -> isRetried(requested, end)).isPresent();
+        boolean isOutsideTimeline = operation.isAutomatic() && !awaitedJoins.containsKey(operation);
+        return willBeRetried
+                || isOutsideTimeline
+                || handledOperations.contains(requested)
+                || checker.isExpected(awaitedJoins.getOrDefault(operation, requested), outcome);
     }
 }

@@ -35,22 +35,25 @@ import java.util.function.Supplier;
 /** The simulated operator, which sends the timeline's operation requests to the nodes. */
 final class Operator {
     private final RunningRing ring;
-    private final Map<NodeId, List<Token>> joiners;
-    private final Set<NodeId> allocated = new TreeSet<>();
+    private final Map<NodeId, List<Token>> joinerTokens;
+    private final Set<NodeId> nodesWithAllocatedTokens = new TreeSet<>();
     private final Supplier<TokenAllocator> allocator;
     private final Scenario scenario;
 
     /**
      * Creates the operator of a ring.
      *
-     * @param joiners the tokens of the nodes that will bootstrap
+     * @param joinerTokens the tokens of the nodes that will bootstrap
      * @param allocator chooses the tokens of the other nodes when they start
      */
     Operator(
-            Scenario scenario, RunningRing ring, Map<NodeId, List<Token>> joiners, Supplier<TokenAllocator> allocator) {
+            Scenario scenario,
+            RunningRing ring,
+            Map<NodeId, List<Token>> joinerTokens,
+            Supplier<TokenAllocator> allocator) {
         this.scenario = scenario;
         this.ring = ring;
-        this.joiners = new TreeMap<>(joiners);
+        this.joinerTokens = new TreeMap<>(joinerTokens);
         this.allocator = allocator;
     }
 
@@ -62,6 +65,7 @@ final class Operator {
                 && requested.request().isRunByAnotherNode()) {
             return requestFromPeer(requested);
         }
+
         var existing = find(operation.node());
         if (operation instanceof OperatorAction.Replace replace) {
             return replace(replace, existing);
@@ -74,21 +78,31 @@ final class Operator {
             return refused(operation, Cause.NOT_A_MEMBER, "node " + operation.node() + " does not exist yet");
         }
         if (operation instanceof OperatorAction.Bootstrap bootstrap) {
-            if (allocatesItself(bootstrap)) {
-                return existing.orElseGet(() -> ring.add(bootstrap.node(), bootstrap.location(), List.of()))
-                        .operate(withAllocation(bootstrap));
-            }
-            try {
-                assignTokens(bootstrap, existing);
-            } catch (CassandraTokenAllocator.Rejected rejected) {
-                return refused(operation, Cause.INVALID_REQUEST, String.valueOf(rejected.getMessage()));
-            }
+            return bootstrap(bootstrap, existing);
         }
+        return operate(operation);
+    }
+
+    private TrackedOperation bootstrap(OperatorAction.Bootstrap bootstrap, Optional<RunningNode> existing) {
+        if (allocatesItself(bootstrap)) {
+            return existing.orElseGet(() -> ring.add(bootstrap.node(), bootstrap.location(), List.of()))
+                    .operate(withAllocation(bootstrap));
+        }
+        try {
+            assignTokens(bootstrap, existing);
+        } catch (CassandraTokenAllocator.Rejected rejected) {
+            return refused(bootstrap, Cause.INVALID_REQUEST, String.valueOf(rejected.getMessage()));
+        }
+        return operate(bootstrap);
+    }
+
+    /** Starts an operation on its own node, which must be running. */
+    private TrackedOperation operate(OperatorAction operation) {
         var node = ring.node(operation.node());
         if (operation instanceof OperatorAction.DrainAndRestart restart) {
             return node.drainAndRestart(restart.downtime());
         }
-        return node.operate(operation.request(joiners).orElseGet(node::resumption));
+        return node.operate(operation.request(joinerTokens).orElseGet(node::resumption));
     }
 
     /** Adds a new node with its tokens, or allocates tokens again for a node whose bootstrap was refused. */
@@ -97,11 +111,11 @@ final class Operator {
             ring.add(
                     bootstrap.node(),
                     bootstrap.location(),
-                    joiners.computeIfAbsent(bootstrap.node(), any -> allocate(bootstrap)));
-        } else if (allocated.contains(bootstrap.node()) && wasRefused(existing.get())) {
+                    joinerTokens.computeIfAbsent(bootstrap.node(), any -> allocate(bootstrap)));
+        } else if (nodesWithAllocatedTokens.contains(bootstrap.node()) && wasRefused(existing.get())) {
             // A refused node has saved no tokens, and another node may have taken them since.
             existing.get().setTokens(allocate(bootstrap));
-            joiners.put(bootstrap.node(), existing.get().tokens());
+            joinerTokens.put(bootstrap.node(), existing.get().tokens());
         }
     }
 
@@ -116,45 +130,49 @@ final class Operator {
         if (operation.evicts()) {
             return isOutside.test(operation.node());
         }
-        if (isGivenUp(operation.node(), isOutside)
-                || (operation instanceof OperatorAction.Replace replace
-                        && isGivenUp(replace.dead(), isOutside)
-                        && isOutside.test(replace.dead()))) {
+        boolean isReplacedNodeGone = operation instanceof OperatorAction.Replace replace
+                && isGivenUp(replace.dead(), isOutside)
+                && isOutside.test(replace.dead());
+        if (isReplacedNodeGone || isGivenUp(operation.node(), isOutside)) {
             return true;
         }
+        if (members.filter(tokenRing -> isCompletedMove(operation, tokenRing)).isPresent()) {
+            return true;
+        }
+        return find(operation.node())
+                .filter(node -> isInTargetState(node, operation))
+                .isPresent();
+    }
+
+    private static boolean isCompletedMove(OperatorAction operation, TokenRing members) {
+        return operation instanceof OperatorAction.Requested requested
+                && requested.request() instanceof Move move
+                && members.isMember(move.node())
+                && members.tokensOf(move.node()).contains(move.token());
+    }
+
+    private static boolean isInTargetState(RunningNode node, OperatorAction operation) {
         if (operation instanceof OperatorAction.Requested requested
                 && requested.request() instanceof TakeSnapshot snapshot) {
             // The node may have stopped between taking the snapshot and replying.
-            return find(operation.node())
-                    .filter(node -> node.hasSnapshot(snapshot.scope().name()))
-                    .isPresent();
+            return node.hasSnapshot(snapshot.scope().name());
         }
         if (operation instanceof OperatorAction.DrainAndRestart) {
-            return find(operation.node()).filter(node -> !node.isPresent()).isPresent();
+            return !node.isPresent();
         }
-        if (operation instanceof OperatorAction.Requested requested
-                && requested.request() instanceof Move move
-                && members.filter(ring -> ring.isMember(move.node())
-                                && ring.tokensOf(move.node()).contains(move.token()))
-                        .isPresent()) {
-            return true;
+        if (operation instanceof OperatorAction.Bootstrap || operation instanceof OperatorAction.Replace) {
+            return node.mode() == Mode.NORMAL || node.mode() == Mode.DECOMMISSIONED;
         }
-        var mode = find(operation.node()).map(RunningNode::mode);
-        boolean joins = operation instanceof OperatorAction.Bootstrap || operation instanceof OperatorAction.Replace;
-        return joins
-                ? mode.filter(current -> current == Mode.NORMAL || current == Mode.DECOMMISSIONED)
-                        .isPresent()
-                : find(operation.node())
-                        .filter(node -> node.mode().hasLeft() || !node.isPresent())
-                        .isPresent();
+        return node.mode().hasLeft() || !node.isPresent();
     }
 
     /** Returns whether the timeline removes a node, which has already lost its disk, or is down and no member. */
     private boolean isGivenUp(NodeId id, Predicate<NodeId> isOutside) {
-        return scenario.timeline().stream()
-                        .anyMatch(step -> step.action() instanceof OperatorAction action
-                                && action.evicts()
-                                && action.node().equals(id))
+        boolean isEvicted = scenario.timeline().stream()
+                .anyMatch(step -> step.action() instanceof OperatorAction action
+                        && action.evicts()
+                        && action.node().equals(id));
+        return isEvicted
                 && find(id).filter(node -> node.hasLostDisk() || (!node.isRunning() && isOutside.test(id)))
                         .isPresent();
     }
@@ -180,21 +198,21 @@ final class Operator {
     }
 
     private TrackedOperation requestFromPeer(OperatorAction.Requested requested) {
-        var by = requested.by().isPresent() ? requested.by().flatMap(this::find) : anyMemberBut(requested.node());
-        return by.filter(RunningNode::isRunning)
-                .map(node -> node.operate(requested.request()))
-                .orElseGet(() -> refused(
-                        requested,
-                        Cause.NODE_DOWN,
-                        requested
-                                .by()
-                                .map(node -> Refusal.down(node).reason())
-                                .orElse("no other member is available to coordinate the operation")));
+        var coordinator =
+                requested.by().isPresent() ? requested.by().flatMap(this::find) : anyMemberBut(requested.node());
+        if (coordinator.isPresent() && coordinator.get().isRunning()) {
+            return coordinator.get().operate(requested.request());
+        }
+        String reason = requested
+                .by()
+                .map(node -> Refusal.down(node).reason())
+                .orElse("no other member is available to coordinate the operation");
+        return refused(requested, Cause.NODE_DOWN, reason);
     }
 
     /** Forces the removal on the node that coordinates it. The original removal operation reports the outcome. */
     private TrackedOperation forceRemoval(OperatorAction.ForceRemoval force) {
-        var removing = ring.nodes().stream()
+        var coordinator = ring.nodes().stream()
                 .filter(RunningNode::isRunning)
                 .filter(node -> node.operation()
                         .filter(running -> running.is(RemoveNode.class)
@@ -202,8 +220,9 @@ final class Operator {
                                 && !running.isDone())
                         .isPresent())
                 .findFirst();
-        removing.ifPresent(RunningNode::forceRemoval);
-        return removing.flatMap(RunningNode::operation)
+        coordinator.ifPresent(RunningNode::forceRemoval);
+        return coordinator
+                .flatMap(RunningNode::operation)
                 .orElseGet(() ->
                         refused(force, Cause.INVALID_REQUEST, "No nodes to force removal on, call 'removenode' first"));
     }
@@ -237,10 +256,10 @@ final class Operator {
         if (!join.tokens().isEmpty()) {
             return join.tokens();
         }
-        allocated.add(join.node());
-        var reserved = joiners.entrySet().stream()
-                .filter(later -> find(later.getKey()).isEmpty())
-                .flatMap(later -> later.getValue().stream())
+        nodesWithAllocatedTokens.add(join.node());
+        var reserved = joinerTokens.entrySet().stream()
+                .filter(joiner -> find(joiner.getKey()).isEmpty())
+                .flatMap(joiner -> joiner.getValue().stream())
                 .toList();
         return ring.newTokens()
                 .allocate(

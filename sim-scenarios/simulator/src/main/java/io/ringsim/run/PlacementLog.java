@@ -46,9 +46,9 @@ final class PlacementLog {
     private final boolean hasWrites;
 
     /** The initial bytes of each declared keyspace, before replication. */
-    private final Map<String, Double> sizes = new HashMap<>();
+    private final Map<String, Double> keyspaceBytes = new HashMap<>();
 
-    private final SortedSet<NodeId> down = new TreeSet<>();
+    private final SortedSet<NodeId> downMembers = new TreeSet<>();
     private final SortedSet<NodeId> everDown = new TreeSet<>();
     private final SortedSet<NodeId> everWithoutData = new TreeSet<>();
     private boolean hadTooFewNodes;
@@ -62,11 +62,13 @@ final class PlacementLog {
     /** The replica sets of each node, which are computed only once a node is down or may lack data or writes. */
     private final Map<NodeId, List<ReplicaSet>> replicaSets = new HashMap<>();
 
-    private int lackingNodes;
+    /** The number of nodes that the ring lacks for the replication factor of its most demanding keyspace. */
+    private int nodeShortage;
 
     /** Whether an operation has left out data. Until then, the disks need not be read. */
     private boolean mayLackData;
 
+    /** Whether the next {@link #update} must read the disks. */
     private boolean areDisksDue;
 
     /** The replicas that lack the data of their ranges. Each set exists once, so it is found by identity. */
@@ -80,6 +82,7 @@ final class PlacementLog {
     /** Whether ranges may have moved, so that any node can lack writes. */
     private boolean areAllWritesDue;
 
+    /** The version of the background traffic from which {@link #missedWrites} was computed. */
     private long comparedVersion;
 
     PlacementLog(RingInspector ring, Gauges gauges) {
@@ -88,26 +91,27 @@ final class PlacementLog {
         this.hasWrites = ring.design().tables().stream()
                 .anyMatch(table -> table.traffic().writes().peak() > 0);
         // The one byte gives equal weights to keyspaces that are all empty.
-        ring.design().keyspaces().forEach(keyspace -> sizes.put(keyspace.name(), 1.0));
+        ring.design().keyspaces().forEach(keyspace -> keyspaceBytes.put(keyspace.name(), 1.0));
         for (var table : ring.design().sizes()) {
             var keyspace = table.id().keyspace();
             double allCopies =
                     table.bytes().values().stream().mapToDouble(bytes -> bytes).sum();
             int factor = ring.design().replicationOf(keyspace).replicationFactor();
-            sizes.merge(keyspace, allCopies / Math.max(1, factor), Double::sum);
+            keyspaceBytes.merge(keyspace, allCopies / Math.max(1, factor), Double::sum);
         }
     }
 
     boolean isAnyMemberDown() {
-        return !down.isEmpty();
+        return !downMembers.isEmpty();
     }
 
     /** Called when the process or the mode of a node has changed. */
     void onNodeChanged(NodeInspector node) {
         boolean isDown = node.ownsTokens() && (!node.isServing() || node.isPaused());
-        if (isDown ? down.add(node.id()) : down.remove(node.id())) {
+        boolean hasChanged = isDown ? downMembers.add(node.id()) : downMembers.remove(node.id());
+        if (hasChanged) {
             compareWrites(node);
-            count();
+            sampleMissingReplicas();
         }
     }
 
@@ -129,7 +133,7 @@ final class PlacementLog {
 
     /** Reads the token ring, the keyspaces and, if they may have changed, the disks. */
     void update() {
-        down.removeIf(node -> !ring.node(node).ownsTokens());
+        downMembers.removeIf(node -> !ring.node(node).ownsTokens());
         if (referenceNode == null || !referenceNode.isServing()) {
             referenceNode = ring.nodes().stream()
                     .filter(NodeInspector::isServing)
@@ -137,63 +141,65 @@ final class PlacementLog {
                     .orElse(null);
         }
         var state = Optional.ofNullable(referenceNode).flatMap(ring::peek);
-        state.ifPresent(nodeState -> place(nodeState.knowledge().view().ring(), nodeState.keyspaces()));
+        state.ifPresent(
+                nodeState -> updatePlacement(nodeState.knowledge().view().ring(), nodeState.keyspaces()));
         if (areDisksDue && members != null) {
             areDisksDue = false;
             readDisks(members);
         }
         compareWrites();
-        count();
+        sampleMissingReplicas();
     }
 
-    private void place(TokenRing seen, List<Keyspace> seenKeyspaces) {
-        if (seen.equals(members) && seenKeyspaces.equals(keyspaces)) {
+    private void updatePlacement(TokenRing tokenRing, List<Keyspace> currentKeyspaces) {
+        if (tokenRing.equals(members) && currentKeyspaces.equals(keyspaces)) {
             return;
         }
-        members = seen;
-        keyspaces = seenKeyspaces;
+        members = tokenRing;
+        keyspaces = currentKeyspaces;
         replicaSets.clear();
         areAllWritesDue = true;
         areDisksDue |= mayLackData;
-        lackingNodes = 0;
+
+        nodeShortage = 0;
         var loads = new TreeMap<NodeId, Double>();
         for (var keyspace : keyspaces) {
-            var ownership = seen.ownership(keyspace.replication());
+            var ownership = tokenRing.ownership(keyspace.replication());
             double copies =
                     ownership.values().stream().mapToDouble(share -> share).sum();
-            lackingNodes =
-                    Math.max(lackingNodes, keyspace.replication().replicationFactor(seen) - (int) Math.round(copies));
-            var size = sizes.get(keyspace.name());
+            nodeShortage = Math.max(
+                    nodeShortage, keyspace.replication().replicationFactor(tokenRing) - (int) Math.round(copies));
+            var size = keyspaceBytes.get(keyspace.name());
             if (size != null) {
-                gauges.skewOf(keyspace.name()).add(ring.now(), imbalance(ownership, seen));
+                gauges.skewOf(keyspace.name()).add(ring.now(), imbalance(ownership, tokenRing));
                 ownership.forEach((node, share) -> loads.merge(node, share * size, Double::sum));
             }
         }
-        gauges.balance.add(ring.now(), imbalance(loads, seen));
-        hadTooFewNodes |= lackingNodes > 0;
+        gauges.balance.add(ring.now(), imbalance(loads, tokenRing));
+        hadTooFewNodes |= nodeShortage > 0;
     }
 
     /** Returns the highest ratio, in any datacenter, of the largest amount of a node to the mean amount. */
-    private static double imbalance(Map<NodeId, Double> amounts, TokenRing seen) {
+    private static double imbalance(Map<NodeId, Double> amounts, TokenRing tokenRing) {
         var byDatacenter = new TreeMap<String, DoubleSummaryStatistics>();
         amounts.forEach((node, amount) -> byDatacenter
-                .computeIfAbsent(seen.location(node).datacenter(), any -> new DoubleSummaryStatistics())
+                .computeIfAbsent(tokenRing.location(node).datacenter(), any -> new DoubleSummaryStatistics())
                 .accept(amount));
         double highest = 1;
-        for (var ofDatacenter : byDatacenter.values()) {
-            if (ofDatacenter.getAverage() > 0) {
-                highest = Math.max(highest, ofDatacenter.getMax() / ofDatacenter.getAverage());
+        for (var statistics : byDatacenter.values()) {
+            if (statistics.getAverage() > 0) {
+                highest = Math.max(highest, statistics.getMax() / statistics.getAverage());
             }
         }
         return highest;
     }
 
-    private void readDisks(TokenRing seen) {
+    private void readDisks(TokenRing tokenRing) {
         gaps.clear();
         for (var node : ring.nodes()) {
-            if (node.isServing() && seen.isMember(node.id())) {
+            if (node.isServing() && tokenRing.isMember(node.id())) {
                 for (var set : replicaSetsOf(node.id())) {
-                    if (lacksData(node.id(), set, seen)) {
+                    if (lacksData(node.id(), set, tokenRing)) {
                         gaps.computeIfAbsent(set, any -> new ArrayList<>()).add(node.id());
                         everWithoutData.add(node.id());
                     }
@@ -202,9 +208,9 @@ final class PlacementLog {
         }
     }
 
-    private boolean lacksData(NodeId node, ReplicaSet set, TokenRing seen) {
+    private boolean lacksData(NodeId node, ReplicaSet set, TokenRing tokenRing) {
         for (var table : ring.design().tablesOf(set.keyspace.name())) {
-            var locator = new DataLocator(ring, seen, set.keyspace.replication(), table);
+            var locator = new DataLocator(ring, tokenRing, set.keyspace.replication(), table);
             if (!ring.design().isEmpty(table) && locator.lacksData(node, Coverage.of(set.ranges))) {
                 return true;
             }
@@ -246,7 +252,6 @@ final class PlacementLog {
     }
 
     private List<SizedData> missedBy(NodeId node, Keyspace keyspace, boolean includesHinted) {
-
         var owned = replicaSetsOf(node).stream()
                 .filter(set -> set.keyspace.equals(keyspace))
                 .flatMap(set -> set.ranges.stream());
@@ -270,15 +275,15 @@ final class PlacementLog {
         return warnings;
     }
 
-    private void count() {
-        int missing = lackingNodes;
+    private void sampleMissingReplicas() {
+        int missing = nodeShortage;
         for (var set : missedWrites.keySet()) {
             missing = Math.max(missing, missingIn(set));
         }
         for (var set : gaps.keySet()) {
             missing = Math.max(missing, missingIn(set));
         }
-        for (var node : down) {
+        for (var node : downMembers) {
             for (var set : replicaSetsOf(node)) {
                 missing = Math.max(missing, missingIn(set));
                 everDown.add(node);
@@ -292,7 +297,11 @@ final class PlacementLog {
         var withoutWrites = missedWrites.getOrDefault(set, List.of());
         int live = 0;
         for (var node : set.nodes) {
-            live += down.contains(node) || withoutData.contains(node) || withoutWrites.contains(node) ? 0 : 1;
+            boolean isMissing =
+                    downMembers.contains(node) || withoutData.contains(node) || withoutWrites.contains(node);
+            if (!isMissing) {
+                live++;
+            }
         }
         return set.factor - live;
     }
@@ -300,22 +309,26 @@ final class PlacementLog {
     private List<ReplicaSet> replicaSetsOf(NodeId node) {
         if (replicaSets.isEmpty() && members != null) {
             for (var keyspace : keyspaces) {
-                int factor = keyspace.replication().replicationFactor(members);
-                var sets = new LinkedHashMap<List<NodeId>, ReplicaSet>();
-                keyspace.replication()
-                        .replicas(members)
-                        .forEach((range, nodes) -> sets.computeIfAbsent(
-                                        nodes, any -> new ReplicaSet(keyspace, nodes, factor, new ArrayList<>()))
-                                .ranges
-                                .add(range));
-                for (var set : sets.values()) {
-                    set.nodes.forEach(replica -> replicaSets
-                            .computeIfAbsent(replica, any -> new ArrayList<>())
-                            .add(set));
-                }
+                indexReplicaSets(keyspace, members);
             }
         }
         return replicaSets.getOrDefault(node, List.of());
+    }
+
+    /** Groups the ranges of a keyspace by their replicas, and files each group under each of its nodes. */
+    private void indexReplicaSets(Keyspace keyspace, TokenRing tokenRing) {
+        int factor = keyspace.replication().replicationFactor(tokenRing);
+        var sets = new LinkedHashMap<List<NodeId>, ReplicaSet>();
+        keyspace.replication().replicas(tokenRing).forEach((range, nodes) -> {
+            var set = sets.computeIfAbsent(nodes, any -> new ReplicaSet(keyspace, nodes, factor, new ArrayList<>()));
+            set.ranges.add(range);
+        });
+
+        for (var set : sets.values()) {
+            for (var replica : set.nodes) {
+                replicaSets.computeIfAbsent(replica, any -> new ArrayList<>()).add(set);
+            }
+        }
     }
 
     /** Returns why copies were missing, or empty if none ever was. */

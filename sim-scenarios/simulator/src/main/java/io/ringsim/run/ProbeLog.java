@@ -23,7 +23,7 @@ final class ProbeLog {
     private final RunningRing ring;
     private final Map<Probe, Long> counts = new EnumMap<>(Probe.class);
     private final Map<Visit, Duration> lastTimes = new HashMap<>();
-    private final SortedMap<String, Long> moves = new TreeMap<>();
+    private final SortedMap<String, Long> moveCounts = new TreeMap<>();
     private boolean hasNewVisits;
 
     ProbeLog(RunningRing ring) {
@@ -42,21 +42,21 @@ final class ProbeLog {
     /** Counts the move of a step that is about to start, with the state of each of its nodes. */
     void onStep(Step step) {
         if (step.action() instanceof CqlStep statement) {
-            count(NodeStage.moveOf(statement.kind()), statement.node());
+            countMove(NodeStage.moveOf(statement.kind()), statement.node());
         } else if (step.action() instanceof Fault fault) {
-            fault.target().nodes().forEach(node -> count(fault.name(), node));
+            fault.target().nodes().forEach(node -> countMove(fault.name(), node));
         } else if (step.action() instanceof OperatorAction operation) {
-            count(
+            countMove(
                     operation.name(),
                     operation instanceof OperatorAction.Replace replace ? replace.dead() : operation.node());
         }
     }
 
-    private void count(String move, NodeId id) {
+    private void countMove(String move, NodeId id) {
         boolean isInitial = ring.design().members().stream()
                 .anyMatch(member -> member.node().equals(id));
         var stage = ring.find(id).map(node -> NodeStage.of(node, isInitial)).orElse(NodeStage.STARTING);
-        moves.merge(stage.probeOf(move), 1L, Long::sum);
+        moveCounts.merge(stage.probeOf(move), 1L, Long::sum);
     }
 
     /** Returns whether the node has reached the probe at the current instant. */
@@ -73,7 +73,7 @@ final class ProbeLog {
 
     /** Returns how often each probe was reached, by name. */
     SortedMap<String, Long> counts() {
-        var byName = new TreeMap<>(moves);
+        var byName = new TreeMap<>(moveCounts);
         counts.forEach((probe, count) -> byName.put(probe.toString(), count));
         return byName;
     }

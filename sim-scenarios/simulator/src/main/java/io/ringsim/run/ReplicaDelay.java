@@ -12,18 +12,20 @@ import io.ringsim.storage.engine.SyncMode;
  *
  * @param cpuFactor the CPU time, as a multiple of that of a request
  * @param diskNanos the service time on the disk; 0 if the request does not wait for the disk
- * @param rejects whether the node cannot store writes
+ * @param rejectsWrites whether the node cannot store writes
  */
 record ReplicaDelay(
         QueueDelay cpu,
         QueueDelay disk,
-        QueueDelay in,
-        QueueDelay out,
+        QueueDelay networkIn,
+        QueueDelay networkOut,
         double cpuFactor,
         double diskNanos,
-        boolean rejects) {
+        boolean rejectsWrites) {
 
     private static final int BLOCK_BYTES = 4096;
+
+    /** The 99th percentile of an exponential distribution with a mean of 1. */
     private static final double P99_DRAW = StrictMath.log(100);
 
     /** A smaller change of a node's p99 leaves the latencies of its requests as they are. */
@@ -45,15 +47,12 @@ record ReplicaDelay(
         double window = sync instanceof SyncMode.Group group ? group.window().toNanos() / 2.0 : 0;
         double syncNanos =
                 node.settings().storage().syncTime().toNanos() * (1 + node.cpu().syncProbability() / 2);
-        var faults = node.sizedDisk().faults();
-        return of(
-                node,
-                1,
-                awaitsSync ? 1 + window + syncNanos : 0,
-                node.sizedDisk().free() < BLOCK_BYTES || faults.isReadOnly());
+        boolean rejectsWrites = node.sizedDisk().free() < BLOCK_BYTES
+                || node.sizedDisk().faults().isReadOnly();
+        return of(node, 1, awaitsSync ? 1 + window + syncNanos : 0, rejectsWrites);
     }
 
-    private static ReplicaDelay of(RunningNode node, double cpuFactor, double diskNanos, boolean rejects) {
+    private static ReplicaDelay of(RunningNode node, double cpuFactor, double diskNanos, boolean rejectsWrites) {
         return new ReplicaDelay(
                 node.delay(NodeResource.CPU),
                 node.delay(NodeResource.DISK),
@@ -61,12 +60,12 @@ record ReplicaDelay(
                 node.delay(NodeResource.NETWORK_OUT),
                 cpuFactor,
                 diskNanos,
-                rejects);
+                rejectsWrites);
     }
 
     /** Returns the time on the CPU and the disk. */
     long service(long requestNanos, double cpuDraw, double diskDraw) {
-        if (rejects) {
+        if (rejectsWrites) {
             return RequestConditions.NEVER;
         }
         return cpu.nanos(cpuDraw, requestNanos * cpuFactor) + (diskNanos > 0 ? disk.nanos(diskDraw, diskNanos) : 0);
@@ -74,11 +73,14 @@ record ReplicaDelay(
 
     /** Returns the wait of one incoming and one outgoing message at the network interface. */
     long network(double draw) {
-        return in.nanos(draw, 0) + out.nanos(draw, 0);
+        return networkIn.nanos(draw, 0) + networkOut.nanos(draw, 0);
     }
 
     boolean isOverloaded() {
-        return cpu.isOverloaded() || (diskNanos > 0 && disk.isOverloaded()) || in.isOverloaded() || out.isOverloaded();
+        return cpu.isOverloaded()
+                || (diskNanos > 0 && disk.isOverloaded())
+                || networkIn.isOverloaded()
+                || networkOut.isOverloaded();
     }
 
     /** Returns whether requests with a timeout have about the same outcomes as with other delays. */

@@ -27,7 +27,7 @@ final class RequestSample {
     /** One replica's part in a request: the times and the draws that do not depend on the load. */
     private record Visit(
             NodeId replica,
-            long transit,
+            long transitNanos,
             long cpuNanos,
             double cpuDraw,
             double diskDraw,
@@ -47,7 +47,10 @@ final class RequestSample {
     private final List<Request> requests = new ArrayList<>();
     private final Map<Capacity, Double> linkNanos = new LinkedHashMap<>();
 
-    /** Draws the requests, or takes those of the previous sample that would be the same. At least one of the coordinators must be able to coordinate them. */
+    /**
+     * Draws the requests, and reuses those of the previous sample that would be the same. At least one of the
+     * coordinators must be able to coordinate them.
+     */
     RequestSample(
             RunningRing ring,
             TrafficRouter router,
@@ -61,31 +64,37 @@ final class RequestSample {
         this.conditions = conditions;
         this.isWrite = isWrite;
         this.rowBytes = rowBytes;
+        drawRequests(size, previous != null && previous.hasSameFaults(conditions) ? previous.requests : List.of());
+    }
+
+    private boolean hasSameFaults(RequestConditions other) {
+        return conditions.stopped().equals(other.stopped())
+                && conditions.faults().equals(other.faults());
+    }
+
+    /** Spreads the requests evenly over the ring. {@code reusable} is empty, or has an earlier request for each position. */
+    private void drawRequests(int size, List<Request> reusable) {
         var coordinators = conditions.coordinators().keySet().stream()
                 .filter(router::canCoordinate)
                 .toList();
         var seeds = Randomness.of(ring.seed()).fork(isWrite ? "declared writes" : "declared reads");
-        List<Request> reusable = previous != null
-                        && previous.conditions.stopped().equals(conditions.stopped())
-                        && previous.conditions.faults().equals(conditions.faults())
-                ? previous.requests
-                : List.of();
         for (int i = 0; i < size; i++) {
             var random = Randomness.of(seeds.nextLong());
             var segment = router.segmentAt((i + 0.5) / size);
             var coordinator = coordinators.get((int) (random.nextDouble() * coordinators.size()));
             var targets = router.plan(
                     isWrite, segment, coordinator, Predicate.not(conditions.markedDownBy(coordinator)::contains));
-            var request = !reusable.isEmpty()
-                            && reusable.get(i).targets.equals(targets)
-                            && reusable.get(i).coordinator.equals(coordinator)
-                    ? reusable.get(i)
-                    : draw(coordinator, targets, random);
-            for (var visit : request.visits.subList(0, targets.contacts().size())) {
-                visit.crossings.forEach(
-                        crossing -> linkNanos.merge(crossing.limit, crossing.nanos / size, Double::sum));
-            }
+            boolean canReuse = !reusable.isEmpty()
+                    && reusable.get(i).targets.equals(targets)
+                    && reusable.get(i).coordinator.equals(coordinator);
+            var request = canReuse ? reusable.get(i) : draw(coordinator, targets, random);
             requests.add(request);
+
+            for (var visit : request.visits.subList(0, targets.contacts().size())) {
+                for (var crossing : visit.crossings) {
+                    linkNanos.merge(crossing.limit, crossing.nanos / size, Double::sum);
+                }
+            }
         }
     }
 
@@ -93,9 +102,9 @@ final class RequestSample {
         // Writes reach their replicas together, and so meet the same bursts of other writes.
         double commonDraw = Arrivals.gap(random.nextLong());
         var visits = new ArrayList<Visit>();
-        targets.replicas()
-                .forEach(replica ->
-                        visits.add(visit(coordinator, replica, commonDraw, Randomness.of(random.nextLong()))));
+        for (var replica : targets.replicas()) {
+            visits.add(visit(coordinator, replica, commonDraw, Randomness.of(random.nextLong())));
+        }
         return new Request(coordinator, targets, visits);
     }
 
@@ -105,15 +114,16 @@ final class RequestSample {
         double diskDraw = Arrivals.gap(random.nextLong());
         double networkDraw = Arrivals.gap(random.nextLong());
         var crossings = new ArrayList<Crossing>();
-        long transit = conditions.blocked(coordinator, replica);
+        long transitNanos = conditions.blocked(coordinator, replica);
         if (!replica.equals(coordinator)) {
-            transit += transit(coordinator, replica, isWrite ? Verb.MUTATION : Verb.READ, crossings, random);
-            transit += transit(replica, coordinator, isWrite ? Verb.MUTATION_RSP : Verb.READ_RSP, crossings, random);
+            transitNanos += transitNanos(coordinator, replica, isWrite ? Verb.MUTATION : Verb.READ, crossings, random);
+            transitNanos +=
+                    transitNanos(replica, coordinator, isWrite ? Verb.MUTATION_RSP : Verb.READ_RSP, crossings, random);
         }
-        return new Visit(replica, transit, cpuNanos, cpuDraw, diskDraw, networkDraw, crossings);
+        return new Visit(replica, transitNanos, cpuNanos, cpuDraw, diskDraw, networkDraw, crossings);
     }
 
-    private long transit(NodeId from, NodeId to, Verb verb, List<Crossing> crossings, Randomness random) {
+    private long transitNanos(NodeId from, NodeId to, Verb verb, List<Crossing> crossings, Randomness random) {
         int bytes = BackgroundTraffic.HEADER_BYTES + (verb == Verb.MUTATION || verb == Verb.READ_RSP ? rowBytes : 0);
         for (var use : ring.network().limitsOn(from, to)) {
             crossings.add(new Crossing(use.capacity(), use.nanosPerByte() * bytes));
@@ -153,7 +163,7 @@ final class RequestSample {
         for (int i = 0; i < responses.length; i++) {
             var visit = request.visits.get(i);
             var replica = delays.apply(visit.replica);
-            responses[i] = visit.transit + replica.service(visit.cpuNanos, visit.cpuDraw, visit.diskDraw);
+            responses[i] = visit.transitNanos + replica.service(visit.cpuNanos, visit.cpuDraw, visit.diskDraw);
             if (!visit.replica.equals(request.coordinator)) {
                 responses[i] += replica.network(visit.networkDraw) + coordinator.network(visit.networkDraw);
             }

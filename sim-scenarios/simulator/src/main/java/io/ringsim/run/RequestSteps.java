@@ -37,9 +37,10 @@ record RequestSteps(ScriptedRun run, Request request, Optional<NodeId> receiver)
         if (!request.isRunByAnotherNode() && !receiver.orElse(node).equals(node)) {
             return refused(Cause.INVALID_REQUEST, "the request is for " + node + ", not for " + receiver.orElseThrow());
         }
+
         boolean joins = request instanceof JoinRequest;
-        var needed = joins ? request.dead().stream().toList() : List.of(node, receiver.orElse(node));
-        for (var name : needed) {
+        var requiredNodes = joins ? request.dead().stream().toList() : List.of(node, receiver.orElse(node));
+        for (var name : requiredNodes) {
             if (ring().find(name).isEmpty()) {
                 return refused(
                         Cause.NOT_A_MEMBER, name + " is not a node of the ring; check the name, or bootstrap it first");
@@ -49,13 +50,18 @@ record RequestSteps(ScriptedRun run, Request request, Optional<NodeId> receiver)
             return refused(
                     Cause.NODE_ALIVE, replace.replaced() + " has not crashed, and only a dead node can be replaced");
         }
+
         boolean isInitialMember = ring().design().ring().isMember(node);
         if (joins && isInitialMember && !replacesItself()) {
             return refused(Cause.ALREADY_A_MEMBER, node + " has already joined the ring; use another name");
         }
+        return tokenConflict();
+    }
+
+    private Optional<Refused> tokenConflict() {
         List<Token> tokens = request instanceof JoinRequest join ? join.tokens() : List.of();
         for (var other : ring().nodes()) {
-            if (!other.id().equals(node) && !Collections.disjoint(other.tokens(), tokens)) {
+            if (!other.id().equals(request.node()) && !Collections.disjoint(other.tokens(), tokens)) {
                 return refused(Cause.TOKEN_TAKEN, other + " has or had a token of the request; choose unused tokens");
             }
         }

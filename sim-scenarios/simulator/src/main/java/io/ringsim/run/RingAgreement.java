@@ -15,29 +15,30 @@ final class RingAgreement {
 
     /** Returns whether all running members have the same keyspaces, and the same view with every completed change. */
     static boolean isReached(RingInspector ring) {
-        var live = ring.nodes().stream()
+        var liveKnowledge = ring.nodes().stream()
                 .filter(node -> node.isPresent() && !node.isPaused())
                 .flatMap(node -> ring.peek(node).stream())
                 .filter(state -> state.mode() != Mode.STARTING && !state.mode().hasLeft())
                 .map(Node.State::knowledge)
                 .toList();
-        if (live.isEmpty()) {
+        if (liveKnowledge.isEmpty()) {
             return true;
         }
-        var first = live.get(0);
-        return live.stream()
-                        .allMatch(other -> other.view().equals(first.view())
-                                && other.keyspaces().equals(first.keyspaces()))
-                && ring.nodes().stream().noneMatch(node -> isBehind(first.view(), node));
+        var first = liveKnowledge.get(0);
+        boolean areViewsEqual = liveKnowledge.stream()
+                .allMatch(other ->
+                        other.view().equals(first.view()) && other.keyspaces().equals(first.keyspaces()));
+        return areViewsEqual && ring.nodes().stream().noneMatch(node -> isBehind(first.view(), node));
     }
 
-    /** A node that stops just after its operation may have told no peer, and the peers then agree on an outdated ring. */
+    /** A node that stops just after its operation may have notified no peer, and the peers then agree on an outdated ring. */
     private static boolean isBehind(RingView view, NodeInspector node) {
-        return node.mode().hasLeft()
-                ? view.ring().isMember(node.id())
-                : node.ownsTokens()
-                        && (node.mode() == Mode.NORMAL || node.mode() == Mode.STARTING)
-                        && (view.joining().containsKey(node.id())
-                                || view.moving().containsKey(node.id()));
+        if (node.mode().hasLeft()) {
+            return view.ring().isMember(node.id());
+        }
+        boolean isSettledMember = node.ownsTokens() && (node.mode() == Mode.NORMAL || node.mode() == Mode.STARTING);
+        boolean isPendingInView =
+                view.joining().containsKey(node.id()) || view.moving().containsKey(node.id());
+        return isSettledMember && isPendingInView;
     }
 }

@@ -48,14 +48,14 @@ import java.util.function.Predicate;
 
 /** The implementation of {@link SimulatedRing}. It reads from the ring directly, and passes waits and changes to its control. */
 final class RingHandle implements SimulatedRing {
-    private static final Duration AGREEING_MAX = Duration.ofMinutes(2);
+    private static final Duration AGREEMENT_TIMEOUT = Duration.ofMinutes(2);
 
     private final RingControl control;
     private final RunningRing ring;
     private final Runnable onClose;
 
     /** The number of conditions and listeners of the caller that are running. The simulation is then inside a step. */
-    private int callbacks;
+    private int runningCallbacks;
 
     private boolean hasWatcherFailed;
 
@@ -72,32 +72,32 @@ final class RingHandle implements SimulatedRing {
     }
 
     /** Returns the ring after the nodes have processed what the caller has just sent. A callback sees it as it is. */
-    private RingInspector current() {
-        if (callbacks == 0) {
+    private RingInspector upToDateRing() {
+        if (runningCallbacks == 0) {
             ring.deliverPending();
         }
         return ring;
     }
 
     private void requireNoCallback() {
-        if (callbacks > 0) {
+        if (runningCallbacks > 0) {
             throw new IllegalStateException(
                     "a condition or a listener cannot change the ring or wait; make the call after the wait has returned");
         }
     }
 
     private boolean callBack(BooleanSupplier callback) {
-        callbacks++;
+        runningCallbacks++;
         try {
             return callback.getAsBoolean();
         } finally {
-            callbacks--;
+            runningCallbacks--;
         }
     }
 
     /** A condition that polls an outcome does not accept it. */
     void onOutcomeSeen(TrackedOperation operation) {
-        if (callbacks == 0) {
+        if (runningCallbacks == 0) {
             control.onOutcomeSeen(operation, Optional.empty());
         }
     }
@@ -105,7 +105,7 @@ final class RingHandle implements SimulatedRing {
     @Override
     public SimulatedNode add(String name) {
         var populated = datacenters().stream()
-                .filter(dc -> nodesIn(location -> location.datacenter().equals(dc.name())) > 0)
+                .filter(dc -> countNodesIn(location -> location.datacenter().equals(dc.name())) > 0)
                 .toList();
         if (populated.size() > 1) {
             throw new IllegalArgumentException(
@@ -114,7 +114,7 @@ final class RingHandle implements SimulatedRing {
         var datacenter = populated.get(0);
         var emptiest = Collections.min(
                 datacenter.racks(),
-                Comparator.comparingLong(rack -> nodesIn(new Location(datacenter.name(), rack)::equals)));
+                Comparator.comparingLong(rack -> countNodesIn(new Location(datacenter.name(), rack)::equals)));
         return add(name, new Location(datacenter.name(), emptiest), false);
     }
 
@@ -122,7 +122,7 @@ final class RingHandle implements SimulatedRing {
         return control.parts().scenario().ring().datacenters();
     }
 
-    private long nodesIn(Predicate<Location> place) {
+    private long countNodesIn(Predicate<Location> place) {
         return nodes().stream().map(SimulatedNode::location).filter(place).count();
     }
 
@@ -134,16 +134,16 @@ final class RingHandle implements SimulatedRing {
     private SimulatedNode add(String name, Location location, boolean isRackFixed) {
         var id = new NodeId(name);
         var run = control().script("add a node");
-        var names = datacenters().stream().map(RingSpec.Datacenter::name).toList();
+        var datacenterNames =
+                datacenters().stream().map(RingSpec.Datacenter::name).toList();
         var spec = run.datacenter(location.datacenter());
         if (!spec.racks().contains(location.rack())) {
             throw new IllegalArgumentException(
                     "unknown rack " + location.rack() + "; " + Suggestion.remedy(location.rack(), spec.racks()));
         }
-        if (ring.find(id).isPresent()
-                || added(id).isPresent()
-                || names.contains(name)
-                || spec.racks().contains(name)) {
+        boolean isNodeName = ring.find(id).isPresent() || added(id).isPresent();
+        boolean isLocationName = datacenterNames.contains(name) || spec.racks().contains(name);
+        if (isNodeName || isLocationName) {
             throw new IllegalArgumentException(name + " already exists; give the new node an unused name");
         }
         run.add(id, location, isRackFixed);
@@ -180,12 +180,12 @@ final class RingHandle implements SimulatedRing {
 
     @Override
     public List<Node.State> nodeStates() {
-        return current().nodeStates();
+        return upToDateRing().nodeStates();
     }
 
     @Override
     public List<Keyspace> keyspaces() {
-        return current().keyspaces();
+        return upToDateRing().keyspaces();
     }
 
     @Override
@@ -236,11 +236,11 @@ final class RingHandle implements SimulatedRing {
             throw new IllegalArgumentException(
                     "a partition needs two disjoint groups of at least one node, but got " + one + " and " + other);
         }
-        var links = new Links(List.of(side(one), side(other)), false);
+        var links = new Links(List.of(partitionSide(one), partitionSide(other)), false);
         return inject(new LinkOutage(LinkOutage.Kind.PARTITION, links, Optional.empty()));
     }
 
-    private List<NodeId> side(List<String> names) {
+    private List<NodeId> partitionSide(List<String> names) {
         var ids = names.stream().distinct().map(name -> node(name).id()).toList();
         for (var id : ids) {
             var sharing = ring.find(id).map(RunningNode::sharingProcess).orElse(List.of());
@@ -295,7 +295,7 @@ final class RingHandle implements SimulatedRing {
     @Override
     public void settle() {
         control().script("wait for the steps").finishSteps();
-        var end = now().plus(AGREEING_MAX);
+        var end = now().plus(AGREEMENT_TIMEOUT);
         while (now().compareTo(end) < 0 && !viewDifferences().isEmpty()) {
             runFor(Duration.ofSeconds(1));
         }
@@ -315,22 +315,22 @@ final class RingHandle implements SimulatedRing {
 
     @Override
     public List<String> viewDifferences() {
-        return RingInvariants.problems(RingInvariants.viewsAgree(current()));
+        return RingInvariants.problems(RingInvariants.viewsAgree(upToDateRing()));
     }
 
     @Override
     public List<String> missingData() {
-        return RingInvariants.problems(RingInvariants.replicasHoldTheirRanges(current()));
+        return RingInvariants.problems(RingInvariants.replicasHoldTheirRanges(upToDateRing()));
     }
 
     @Override
     public List<String> foreignData() {
-        return RingInvariants.problems(RingInvariants.onlyReplicasHoldData(current()));
+        return RingInvariants.problems(RingInvariants.onlyReplicasHoldData(upToDateRing()));
     }
 
     @Override
     public List<String> replicaDifferences() {
-        return RingInvariants.problems(RingInvariants.replicasAgree(current()));
+        return RingInvariants.problems(RingInvariants.replicasAgree(upToDateRing()));
     }
 
     @Override

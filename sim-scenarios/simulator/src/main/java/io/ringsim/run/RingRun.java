@@ -42,8 +42,8 @@ final class RingRun implements AutoCloseable {
     private final WorkloadPhase workloads;
     private final RunVerdict verdict;
 
-    RingRun(Scenario written, long seed, RunListener listener, UnaryOperator<Subsystems> subsystems) {
-        this.parts = new RunParts(written, seed, listener, subsystems);
+    RingRun(Scenario writtenScenario, long seed, RunListener listener, UnaryOperator<Subsystems> subsystems) {
+        this.parts = new RunParts(writtenScenario, seed, listener, subsystems);
         this.limits = new RunLimits(parts);
         this.timeline = new TimelinePhase(parts, limits);
         this.workloads = new WorkloadPhase(parts, limits);
@@ -159,11 +159,13 @@ final class RingRun implements AutoCloseable {
         var scenario = parts.scenario();
         parts.amend(scenario.withExpect(
                 Stream.concat(scenario.expect().stream(), expected.stream()).toList()));
-        var testFailure =
-                thrown.map(failure -> String.valueOf(failure instanceof AssertionError ? failure.getMessage() : failure)
-                        .strip()
-                        .replaceAll("\\s+", " "));
+        var testFailure = thrown.map(RingRun::oneLineMessage);
         return thrown.flatMap(verdict::abortIfFatal).orElseGet(() -> run(testFailure));
+    }
+
+    private static String oneLineMessage(Throwable failure) {
+        String message = String.valueOf(failure instanceof AssertionError ? failure.getMessage() : failure);
+        return message.strip().replaceAll("\\s+", " ");
     }
 
     /** Returns the result of a run that has been closed. An assertion may have failed while the nodes stopped. */

@@ -30,12 +30,11 @@ public final class RingRunner implements ScenarioRunner {
     @Override
     @RealWorld("wall-clock time is only reported; the simulation never reads it")
     public RunResult run(Scenario scenario, long seed, RunListener listener) {
-        long began = System.nanoTime();
-
-        return untimed(scenario, seed, listener).withWallTime(Duration.ofNanos(System.nanoTime() - began));
+        long startNanos = System.nanoTime();
+        return runUntimed(scenario, seed, listener).withWallTime(Duration.ofNanos(System.nanoTime() - startNanos));
     }
 
-    private RunResult untimed(Scenario scenario, long seed, RunListener listener) {
+    private RunResult runUntimed(Scenario scenario, long seed, RunListener listener) {
         RingRun run;
         try {
             run = new RingRun(scenario, seed, listener, subsystems);

@@ -32,7 +32,10 @@ final class RingSampler implements RingObserver {
     private static final int NODES_MAX = 500;
 
     /** The interval between samples while hints are being delivered, in nanoseconds. */
-    private static final long DRAIN_INTERVAL = 1_000_000_000;
+    private static final long DRAIN_INTERVAL_NANOS = 1_000_000_000;
+
+    /** The due time of a sample that is not scheduled. */
+    private static final long NEVER = Long.MAX_VALUE;
 
     private final RunningRing ring;
     private final LoadLog load;
@@ -40,18 +43,23 @@ final class RingSampler implements RingObserver {
     private final BooleanSupplier hasFaultOfRunningNodes;
     private final PlacementLog placement;
     private final SamplingPeriod period;
-    private boolean measuresCompaction;
     private final DiskSampler disks;
     private final Map<CustomMetric, MetricPlugin> plugins = new HashMap<>();
+
+    /** The indexes of the operations whose end the {@link PlacementLog} has been notified of. */
+    private final BitSet reportedOperations = new BitSet();
+
     private int endedOperations;
-    private final BitSet seenOperations = new BitSet();
+    private boolean measuresCompaction;
+    private boolean hasHints;
     private long sampledEvents = -1;
     private Duration sampledAt = Duration.ZERO;
-    private boolean hasHints;
-    private long dueAt = Long.MAX_VALUE;
+
+    /** The time of the clock at which the next sample is due, regardless of the period; 0 for the next turn. */
+    private long sampleDueNanos = NEVER;
 
     /** The time of the clock at which the latest changes of the ring are sampled. */
-    private long changesDueAt = Long.MAX_VALUE;
+    private long changesDueNanos = NEVER;
 
     RingSampler(RunningRing ring, LoadLog load, Gauges gauges, BooleanSupplier hasFaultOfRunningNodes) {
         this.ring = ring;
@@ -63,18 +71,26 @@ final class RingSampler implements RingObserver {
         this.disks = new DiskSampler(ring);
         this.period = new SamplingPeriod(ring);
         ring.observeWork(load::beforeWork);
-        ring.traffic().observe(() -> {
-            load.sampleAll();
-            dueAt = ring.nodes().size() <= NODES_MAX || hasHints || placement.isAnyMemberDown() ? 0 : dueAt;
-        });
+        ring.traffic().observe(this::onTrafficChange);
         ring.steadyState().onChange(this::onChange);
         sample();
     }
 
+    private boolean isSmallRing() {
+        return ring.nodes().size() <= NODES_MAX;
+    }
+
+    private void onTrafficChange() {
+        load.sampleAll();
+        if (isSmallRing() || hasHints || placement.isAnyMemberDown()) {
+            sampleDueNanos = 0;
+        }
+    }
+
     private void onChange() {
-        if (ring.nodes().size() <= NODES_MAX && changesDueAt == Long.MAX_VALUE) {
-            dueAt = 0;
-            changesDueAt = ring.clock().nanos() + DRAIN_INTERVAL;
+        if (isSmallRing() && changesDueNanos == NEVER) {
+            sampleDueNanos = 0;
+            changesDueNanos = ring.clock().nanos() + DRAIN_INTERVAL_NANOS;
         }
     }
 
@@ -109,12 +125,12 @@ final class RingSampler implements RingObserver {
     void afterTurn() {
         long now = ring.clock().nanos();
         load.afterTurn();
-        if (now >= changesDueAt) {
-            changesDueAt = Long.MAX_VALUE;
+        if (now >= changesDueNanos) {
+            changesDueNanos = NEVER;
             load.sampleAll();
             sample();
-        } else if ((period.poll(now) && mayHaveChanged()) || now >= dueAt) {
-            dueAt = Math.max(dueAt, now + DRAIN_INTERVAL);
+        } else if ((period.poll(now) && mayHaveChanged()) || now >= sampleDueNanos) {
+            sampleDueNanos = Math.max(sampleDueNanos, now + DRAIN_INTERVAL_NANOS);
             sample();
         } else if (ring.endedOperations() > endedOperations) {
             sampleAtBoundary();
@@ -130,7 +146,7 @@ final class RingSampler implements RingObserver {
 
     /** Called when a step starts or an operation ends. */
     void sampleAtBoundary() {
-        if (ring.nodes().size() <= NODES_MAX) {
+        if (isSmallRing()) {
             sample();
         } else {
             sampleReplicas();
@@ -165,11 +181,11 @@ final class RingSampler implements RingObserver {
         if (ring.endedOperations() > endedOperations) {
             endedOperations = ring.endedOperations();
             var operations = ring.operations();
-            for (int i = seenOperations.nextClearBit(0);
+            for (int i = reportedOperations.nextClearBit(0);
                     i < operations.size();
-                    i = seenOperations.nextClearBit(i + 1)) {
+                    i = reportedOperations.nextClearBit(i + 1)) {
                 if (operations.get(i).isDone()) {
-                    seenOperations.set(i);
+                    reportedOperations.set(i);
                     placement.onOperationEnded(operations.get(i));
                 }
             }
@@ -186,12 +202,12 @@ final class RingSampler implements RingObserver {
     }
 
     private void sampleDraining() {
-        boolean isDraining = hasHints && !placement.isAnyMemberDown() && !hasFaultOfRunningNodes.getAsBoolean();
-        gauges.drainingHints.add(
-                ring.now(), isDraining || (hasHints && ring.traffic().isDeliveringHints()) ? 1 : 0);
-        boolean mayDrain =
-                hasHints && !placement.isAnyMemberDown() && ring.nodes().size() <= NODES_MAX;
-        dueAt = mayDrain ? ring.simulation().clock().nanos() + DRAIN_INTERVAL : Long.MAX_VALUE;
+        boolean canDeliverHints = hasHints && !placement.isAnyMemberDown();
+        boolean isDraining = (canDeliverHints && !hasFaultOfRunningNodes.getAsBoolean())
+                || (hasHints && ring.traffic().isDeliveringHints());
+        gauges.drainingHints.add(ring.now(), isDraining ? 1 : 0);
+        sampleDueNanos =
+                canDeliverHints && isSmallRing() ? ring.simulation().clock().nanos() + DRAIN_INTERVAL_NANOS : NEVER;
     }
 
     /** Samples the metric of a plug-in. */

@@ -47,11 +47,11 @@ final class RunLimits {
         if (isOverdue) {
             return Optional.of(EarlyEnd.limit("the deadline of an expectation passed"));
         }
-        return exhausted();
+        return exhaustedLimit();
     }
 
     /** Returns the limit of time, requests or events that the run has reached, if any. */
-    private Optional<EarlyEnd> exhausted() {
+    private Optional<EarlyEnd> exhaustedLimit() {
         var limits = parts.scenario().limits();
         if (ring.now().minus(parts.checker.extension()).compareTo(limits.virtual()) >= 0) {
             return Optional.of(EarlyEnd.limit(
@@ -71,18 +71,18 @@ final class RunLimits {
      * Returns whether a wait after the timeline continues: a ring that makes progress has not hung, so the timeout counts
      * from the last progress. If only progress has prolonged the wait to a limit of the run, stops the run without a verdict.
      */
-    boolean keepsWaiting(Duration began, Duration timeout) {
-        var since = Collections.max(List.of(began, parts.hangs.lastProgress()));
-        if (since.compareTo(began.plus(timeout)) > 0) {
-            exhausted().ifPresent(parts.progress::stop);
+    boolean keepsWaiting(Duration start, Duration timeout) {
+        var since = Collections.max(List.of(start, parts.hangs.lastProgress()));
+        if (since.compareTo(start.plus(timeout)) > 0) {
+            exhaustedLimit().ifPresent(parts.progress::stop);
         }
         return !parts.progress.isStopped() && ring.now().compareTo(since.plus(timeout)) < 0;
     }
 
     /** Runs the ring until a condition holds, or while it {@link #keepsWaiting}. Returns false if the run has been stopped. */
     boolean await(BooleanSupplier condition, Duration interval, Duration timeout) {
-        var began = ring.now();
-        while (!parts.progress.isStopped() && !condition.getAsBoolean() && keepsWaiting(began, timeout)) {
+        var start = ring.now();
+        while (!parts.progress.isStopped() && !condition.getAsBoolean() && keepsWaiting(start, timeout)) {
             runFor(interval);
         }
         return !parts.progress.isStopped();
@@ -95,13 +95,13 @@ final class RunLimits {
 
     /** Returns whether the time by which an expectation requires the ring to settle has passed. */
     boolean isPastDeadline() {
-        return deadline().filter(end -> ring.now().compareTo(end) >= 0).isPresent();
+        return deadline().filter(due -> ring.now().compareTo(due) >= 0).isPresent();
     }
 
     /** Returns the time after the given delay, or the settling deadline if that is earlier. */
     Duration within(Duration time) {
-        var most = ring.now().plus(time);
-        return deadline().filter(due -> due.compareTo(most) < 0).orElse(most);
+        var end = ring.now().plus(time);
+        return deadline().filter(due -> due.compareTo(end) < 0).orElse(end);
     }
 
     /**

@@ -86,34 +86,24 @@ final class RunParts {
     private final Workloads workloads;
 
     private final RingHealth health;
-    private final List<StartedStep> changes = new ArrayList<>();
+    private final List<StartedStep> startedSteps = new ArrayList<>();
     private Scenario scenario;
     private Optional<AvailabilityChecker> availability = Optional.empty();
 
-    RunParts(Scenario written, long seed, RunListener listener, UnaryOperator<Subsystems> subsystems) {
-        this.scenario = ScenarioGenerator.of(written, seed);
+    RunParts(Scenario writtenScenario, long seed, RunListener listener, UnaryOperator<Subsystems> subsystems) {
+        this.scenario = ScenarioGenerator.of(writtenScenario, seed);
         this.listener = listener;
         int members = scenario.ring().nodes().size();
-        var allocated = RunListener.SetUp.ALLOCATING_TOKENS.reportingTo(listener, members);
-        this.start = ScenarioRing.of(scenario, seed, allocated).requireDataFits(scenario);
+        var allocationProgress = RunListener.SetUp.ALLOCATING_TOKENS.reportingTo(listener, members);
+        this.start = ScenarioRing.of(scenario, seed, allocationProgress).requireDataFits(scenario);
         this.ring = RunningRing.start(
                 start.design(),
                 start.settings(),
                 SimulationSettings.defaults().seed(seed),
                 start.layout(scenario),
                 subsystems,
-                empty -> {
-                    setTokenOrigins(empty, scenario, seed, allocated);
-                    empty.observeStart(RunListener.SetUp.STARTING_NODES.reportingTo(listener, members));
-                    start.applyOverrides(scenario, empty);
-                    empty.useShortcuts(scenario.model().shortcuts());
-                    if (scenario.profile().operations().topologyProtocol() == TopologyProtocol.GOSSIP) {
-                        // Cassandra changes its schema without a majority, as when a dead datacenter is removed.
-                        empty.excludeFromVoters(scenario.initiallyDown());
-                    }
-                    assertions.observe(empty);
-                    listener.beforeStart(empty);
-                });
+                emptyRing -> prepare(emptyRing, seed, allocationProgress));
+
         this.log = new RunLog(listener, ring);
         this.history = new RunHistory(
                 ring, log.faults(), scenario.expect().stream().anyMatch(Expectation::allowsDocumentedLoss));
@@ -127,19 +117,22 @@ final class RunParts {
         this.progress = new RunProgress(ring, log, sampler, listener, assertions::endsRun);
         this.metrics = CustomMetric.tableOf(scenario.metrics());
         limitSamplingPeriod();
+
         this.probes = new ProbeLog(ring);
         this.settling = new SettlingTracker(ring, faults);
         this.invariants = new InvariantChecks(ring, log, scenario);
         this.hangs =
                 new HangDetector(scenario, ring, log, settling::undisturbedSince, invariants, this::hasOpenSessions);
         this.clients = new ClientChecks(invariants, scenario.expect().stream().anyMatch(Expectation::allowsLostWrites));
-        this.statements = new Statements(scenario, ring, history, workloads, log, invariants, health, this::judge);
+        this.statements =
+                new Statements(scenario, ring, history, workloads, log, invariants, health, this::availabilityChecker);
         ring.listen(statements.checks().observer());
         this.stepClient =
                 new StepClient(ring, agenda, listener, scenario.clientTimeout(), statements.checks()::acknowledged);
         this.watchers = RingWatchers.of(scenario, ring, log, invariants);
         ring.network().observe(watchers.metadata());
         ring.network().observe(watchers.log());
+
         var joining = start.joiners().values().stream().flatMap(List::stream).toList();
         scenario.workloads().forEach(workload -> startClients(workload, joining));
         this.checker = new ExpectationChecker(
@@ -156,6 +149,25 @@ final class RunParts {
         var operator = new Operator(scenario, ring, start.configuredTokens(scenario), this::tokenAllocator);
         this.operations = new OperationDriver(ring, operator, agenda, log, checker, settling, invariants, faults);
         this.timeline = new StepScheduler(scenario.timeline(), checker, log, agenda, settling, this::act);
+        subscribeObservers();
+    }
+
+    /** Configures the ring before its first node starts. */
+    private void prepare(RunningRing emptyRing, long seed, IntConsumer allocationProgress) {
+        setTokenOrigins(emptyRing, scenario, seed, allocationProgress);
+        emptyRing.observeStart(RunListener.SetUp.STARTING_NODES.reportingTo(
+                listener, scenario.ring().nodes().size()));
+        start.applyOverrides(scenario, emptyRing);
+        emptyRing.useShortcuts(scenario.model().shortcuts());
+        if (scenario.profile().operations().topologyProtocol() == TopologyProtocol.GOSSIP) {
+            // Cassandra changes its schema without a majority, as when a dead datacenter is removed.
+            emptyRing.excludeFromVoters(scenario.initiallyDown());
+        }
+        assertions.observe(emptyRing);
+        listener.beforeStart(emptyRing);
+    }
+
+    private void subscribeObservers() {
         ring.listen(log);
         ring.listen(log.limits());
         ring.listen(sampler);
@@ -217,7 +229,7 @@ final class RunParts {
     }
 
     /** Returns the judge of requests. The first call creates it, so that a run without requests does not pay for it. */
-    private AvailabilityChecker judge() {
+    private AvailabilityChecker availabilityChecker() {
         if (availability.isEmpty()) {
             var judge = new AvailabilityChecker(ring, start.settings(), health, invariants);
             judge.networkObservers().forEach(ring.network()::observe);
@@ -288,7 +300,7 @@ final class RunParts {
     /** Returns the period of each step and operation. A fault without an end counts with its start. */
     List<Period> changes() {
         var periods = new ArrayList<Period>();
-        changes.forEach(
+        startedSteps.forEach(
                 step -> periods.add(new Period(step.at, step.progress.ended().orElse(step.at))));
         for (var requested : log.requested()) {
             var operation = requested.operation();
@@ -310,7 +322,7 @@ final class RunParts {
         }
         clients.add(started);
         started.clients().listen(event -> log.onEvent(ring.now(), event));
-        started.clients().observe(judge());
+        started.clients().observe(availabilityChecker());
         if (SamplingRules.allow(scenario, ring)) {
             // Such a fault can make a light workload heavy, so it counts as a step that is due now.
             started.clients().sample(() -> hasFaultOfRunningNodes() ? Optional.of(ring.now()) : agenda.next());
@@ -325,7 +337,7 @@ final class RunParts {
         probes.onStep(step);
         var started = new StartedStep(ring.now(), execute(step));
         if (!(step.action() instanceof ClientStep.Wait)) {
-            changes.add(started);
+            startedSteps.add(started);
         }
         return started.progress;
     }
@@ -369,9 +381,9 @@ final class RunParts {
     /** Ends the run if a plug-in has crashed an actor. Otherwise a consequence, such as a hang, would be the verdict. */
     void rethrowPluginFailure() {
         for (var failure : ring.simulation().failures()) {
-            var ofPlugin = PluginException.in(failure.cause());
-            if (ofPlugin.isPresent()) {
-                throw ofPlugin.get();
+            var pluginFailure = PluginException.in(failure.cause());
+            if (pluginFailure.isPresent()) {
+                throw pluginFailure.get();
             }
         }
     }

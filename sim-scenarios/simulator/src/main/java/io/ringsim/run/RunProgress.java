@@ -18,9 +18,9 @@ final class RunProgress {
     private final RingSampler sampler;
     private final RunListener listener;
     private final BooleanSupplier hasAssertionFailed;
-    private int turns;
+    private int turnsSinceReport;
     private Duration reportedAt = Duration.ZERO;
-    private Optional<EarlyEnd> stop = Optional.empty();
+    private Optional<EarlyEnd> stopReason = Optional.empty();
 
     RunProgress(
             RunningRing ring,
@@ -42,12 +42,14 @@ final class RunProgress {
 
     /** Returns why the run has been stopped, or empty if it continues. */
     Optional<EarlyEnd> end() {
-        return stop.isEmpty() && hasAssertionFailed.getAsBoolean() ? Optional.of(EarlyEnd.CHECK_FAILED) : stop;
+        return stopReason.isEmpty() && hasAssertionFailed.getAsBoolean()
+                ? Optional.of(EarlyEnd.CHECK_FAILED)
+                : stopReason;
     }
 
     /** Ends the current wait and all later ones. */
     void stop(EarlyEnd reason) {
-        stop = Optional.of(reason);
+        stopReason = Optional.of(reason);
     }
 
     /** Counts a turn of an actor, and returns {@link #isStopped}. Every wait outside the timeline calls this method. */
@@ -59,10 +61,11 @@ final class RunProgress {
     /** Counts a turn of an actor, and reports progress every few thousand turns; returns whether it did. */
     boolean afterTurn() {
         sampler.afterTurn();
-        if (++turns < TURNS_PER_REPORT) {
+        turnsSinceReport++;
+        if (turnsSinceReport < TURNS_PER_REPORT) {
             return false;
         }
-        turns = 0;
+        turnsSinceReport = 0;
         reportProgress();
         return true;
     }

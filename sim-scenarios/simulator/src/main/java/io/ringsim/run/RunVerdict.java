@@ -40,6 +40,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -79,7 +80,27 @@ final class RunVerdict {
      * @param testFailure the failure of the Java test that drove the run, if any
      */
     RunResult conclude(Optional<EarlyEnd> limit, Optional<String> testFailure) {
-        var ofTest = testFailure.map(this::failureOfTest);
+        var failedTest = testFailure.map(this::failureOfTest);
+        finishChecks();
+
+        parts.clients.reportResponses();
+        var counts = Stream.concat(
+                        parts.availability().stream().flatMap(judged -> judged.counts().stream()),
+                        parts.statements.checks().checkResponses().stream())
+                .toList();
+        parts.clients.reportLosses(parts.statements.checks().lostWrites());
+
+        var histories =
+                parts.history.workloads().stream().map(RunningWorkload::history).toList();
+        if (!histories.isEmpty()) {
+            parts.listener.onHistory(histories);
+        }
+        parts.rethrowPluginFailure();
+        return judge(limit, failedTest, histories, counts);
+    }
+
+    /** Ends the faults and sessions that are left, and reports the checks that have observed the whole run. */
+    private void finishChecks() {
         ring.endShortcuts();
         parts.watchers.membership().finish();
         if (!parts.history.workloads().isEmpty()) {
@@ -92,19 +113,6 @@ final class RunVerdict {
         parts.watchers.sources().finish();
         new StreamChecks(parts.scenario(), ring, parts.log, parts.streams, invariants)
                 .check(parts.watchers.sendingRates(), parts.watchers.sendWindows());
-        parts.clients.reportResponses();
-        var counts = Stream.concat(
-                        parts.availability().stream().flatMap(judged -> judged.counts().stream()),
-                        parts.statements.checks().checkResponses().stream())
-                .toList();
-        parts.clients.reportLosses(parts.statements.checks().lostWrites());
-        var histories =
-                parts.history.workloads().stream().map(RunningWorkload::history).toList();
-        if (!histories.isEmpty()) {
-            parts.listener.onHistory(histories);
-        }
-        parts.rethrowPluginFailure();
-        return judge(limit, ofTest, histories, counts);
     }
 
     /** A violation that ends the run also makes its test throw, and is then the real failure. */
@@ -125,6 +133,7 @@ final class RunVerdict {
         invariants.report(Check.ASSERTIONS_HOLD, parts.assertions.evaluated());
         invariants.report(Check.NO_ACTOR_THROWS, ErrorChecks.noActorThrows(ring));
         invariants.report(Check.FILES_ARE_READABLE, CheckResult.of(ring.storesRows() ? nodes.size() : 0, List.of()));
+
         var earlyEnd =
                 limit.or(() -> invariants.hasFatalViolation() ? Optional.of(EarlyEnd.CHECK_FAILED) : Optional.empty());
         var expectations = findings.stream()
@@ -133,7 +142,9 @@ final class RunVerdict {
         var failure = testFailure
                 .or(() -> firstFailure(expectations))
                 .or(() -> limit.isPresent() ? Optional.empty() : untriggeredStep());
-        var reason = failure.map(Failure::reason).or(() -> limit.map(reached -> reached.reason() + open(findings)));
+        var reason = failure.map(Failure::reason)
+                .or(() -> limit.map(reached -> reached.reason() + undecidedClause(findings)));
+
         var verdictWithoutFailure = limit.isPresent() ? RunResult.Verdict.UNDECIDED : RunResult.Verdict.PASSED;
         var verdict = failure.isPresent() ? RunResult.Verdict.FAILED : verdictWithoutFailure;
         var result = result(
@@ -144,35 +155,45 @@ final class RunVerdict {
                 invariants.results(earlyEnd.map(EarlyEnd::reason)),
                 expectations,
                 nodes,
-                parts.traffic.requests().isEmpty()
-                                && parts.history.workloads().isEmpty()
-                                && parts.statements.measured().isEmpty()
-                        ? Optional.empty()
-                        : Optional.of(RunResult.ClientsRun.of(
-                                Stream.concat(
-                                                histories.stream().flatMap(history -> history.requests().stream()),
-                                                parts.statements.measured().stream())
-                                        .toList(),
-                                parts.traffic.requests(),
-                                parts.timeline.steps(),
-                                counts)));
+                clientsRun(histories, counts));
         return RunWarnings.addedTo(withMetrics(result));
+    }
+
+    /** Returns the statistics of the requests, or empty if the run had no traffic, workload or statement. */
+    private Optional<RunResult.ClientsRun> clientsRun(List<History> histories, List<RequestCounts> counts) {
+        if (parts.traffic.requests().isEmpty()
+                && histories.isEmpty()
+                && parts.statements.measured().isEmpty()) {
+            return Optional.empty();
+        }
+        var workloadRequests = histories.stream().flatMap(history -> history.requests().stream());
+        var requests = Stream.concat(workloadRequests, parts.statements.measured().stream())
+                .toList();
+        return Optional.of(RunResult.ClientsRun.of(requests, parts.traffic.requests(), parts.timeline.steps(), counts));
+    }
+
+    /** Returns the value of each metric by column, without those that include steps which the run has cut short. */
+    private static Map<String, Double> metricValues(RunResult result, Measurements measurements) {
+        // The times of such steps would make a failure look fast.
+        boolean isCutShort = result.earlyEnd().isPresent()
+                || result.operations().stream()
+                        .anyMatch(operation -> operation.outcome() == Expectation.Outcome.UNFINISHED);
+        var table = measurements.table();
+        var metrics = new LinkedHashMap<String, Double>();
+        table.values(measurements).forEach((metric, value) -> {
+            if (!isCutShort || !table.includesRunningSteps(metric)) {
+                metrics.put(metric.column(), value);
+            }
+        });
+        return metrics;
     }
 
     private RunResult withMetrics(RunResult result) {
         var measurements = parts.measurements();
         parts.listener.onMeasurements(measurements);
         var table = measurements.table();
-        var metrics = new LinkedHashMap<String, Double>();
-        // The end of the run may have cut steps short, and their times would make a failure look fast.
-        boolean isCutShort = result.earlyEnd().isPresent()
-                || result.operations().stream()
-                        .anyMatch(operation -> operation.outcome() == Expectation.Outcome.UNFINISHED);
-        table.values(measurements).forEach((metric, value) -> {
-            if (!isCutShort || !table.includesRunningSteps(metric)) {
-                metrics.put(metric.column(), value);
-            }
-        });
+        var metrics = metricValues(result, measurements);
+
         var warnings = new ArrayList<>(result.warnings());
         warnings.addAll(parts.sampler.repairsDue());
         var bounds = new ArrayList<Bound>();
@@ -182,6 +203,7 @@ final class RunVerdict {
                 threshold.uncertainty(parts.checker).ifPresent(warnings::add);
             }
         }
+
         return result.withMetrics(metrics)
                 .withWarnings(warnings)
                 .withPluginMetrics(table.plugins())
@@ -198,13 +220,7 @@ final class RunVerdict {
     }
 
     private List<PhaseRun> phases(Measurements run) {
-        var change = run.phases().get(Phase.DURING);
-        boolean endsWithChange = change != null
-                && run.now()
-                                .minus(change.until())
-                                .minus(Period.total(run.extension()))
-                                .compareTo(SETTLING_TIME)
-                        < 0;
+        boolean endsWithChange = endsSoonAfterChange(run);
         var phases = new ArrayList<PhaseRun>();
         run.phases().forEach((phase, period) -> {
             var periods =
@@ -216,6 +232,15 @@ final class RunVerdict {
             phases.add(PhaseRun.of(phase, period, run, parts.log.load(), disk));
         });
         return phases;
+    }
+
+    private static boolean endsSoonAfterChange(Measurements run) {
+        var change = run.phases().get(Phase.DURING);
+        if (change == null) {
+            return false;
+        }
+        var timeAfterChange = run.now().minus(change.until()).minus(Period.total(run.extension()));
+        return timeAfterChange.compareTo(SETTLING_TIME) < 0;
     }
 
     /** Returns a failed result if the exception is one that ends the simulation. */
@@ -252,13 +277,13 @@ final class RunVerdict {
         parts.clients.reportResponses();
         parts.clients.reportLosses(List.of());
         var earlyEnd = new EarlyEnd(EarlyEnd.Kind.CHECK_FAILED, "the simulation was abandoned");
-        var checked = invariants.results(Optional.of(earlyEnd.reason()));
+        var invariantRuns = invariants.results(Optional.of(earlyEnd.reason()));
         var result = result(
                 RunResult.Verdict.FAILED,
                 failure.reason(),
                 Optional.of(failure.violation()),
                 Optional.of(earlyEnd),
-                checked,
+                invariantRuns,
                 parts.checker.skipAll(earlyEnd.reason()),
                 List.of(),
                 Optional.empty());
@@ -271,7 +296,7 @@ final class RunVerdict {
             String reason,
             Optional<Violation> failure,
             Optional<EarlyEnd> earlyEnd,
-            List<RunResult.InvariantRun> checked,
+            List<RunResult.InvariantRun> invariantRuns,
             List<RunResult.ExpectationRun> expectations,
             List<RunResult.NodeRun> nodes,
             Optional<RunResult.ClientsRun> requests) {
@@ -283,9 +308,9 @@ final class RunVerdict {
                 .withEvents(ring.simulation().trace().events())
                 .withTraceHash(String.format("%016x", ring.simulation().trace().hash()))
                 .withOperations(parts.log.operations(ring.now(), parts.operations::isExpected))
-                .withInvariants(checked)
+                .withInvariants(invariantRuns)
                 .withExpectations(expectations)
-                .withNetwork(traffic())
+                .withNetwork(networkCounters())
                 .withFaults(parts.log.faults().results())
                 .withSteps(parts.timeline.steps())
                 .withNodes(nodes)
@@ -338,14 +363,7 @@ final class RunVerdict {
 
     /** Names the overload that explains why the clients have missed a bound, if there is one. */
     private Failure failureOf(RunResult.ExpectationRun failed) {
-        var from = failed.decided().orElse(Duration.ZERO);
-        var time = new Period(
-                from,
-                parts.measurements().phases().values().stream()
-                        .map(Period::until)
-                        .filter(end -> failed.decided().isPresent() && end.compareTo(from) > 0)
-                        .findFirst()
-                        .orElse(ring.now()));
+        var time = periodOfFailure(failed);
         var other = otherCause(failed, time);
         var cause = parts.log.load().overloads().stream()
                 .filter(overload -> failed.missed().isPresent()
@@ -361,6 +379,18 @@ final class RunVerdict {
                 violation.withMessage(violation.message() + cause), failed.name() + ": " + failed.detail() + cause);
     }
 
+    /** Returns the time from the failure of an expectation to the end of that phase, or the whole run if the time is unknown. */
+    private Period periodOfFailure(RunResult.ExpectationRun failed) {
+        var from = failed.decided().orElse(Duration.ZERO);
+        var until = parts.measurements().phases().values().stream()
+                .map(Period::until)
+                .filter(end -> failed.decided().isPresent() && end.compareTo(from) > 0)
+                .findFirst()
+                .orElse(ring.now());
+        return new Period(from, until);
+    }
+
+    /** Returns the clause that names the faults behind a missed bound, or the remedy for a full disk. May be empty. */
     private String otherCause(RunResult.ExpectationRun failed, Period time) {
         if (failed.missed().isPresent()) {
             return RunText.during(parts.log.faults().results().stream()
@@ -386,7 +416,7 @@ final class RunVerdict {
                                 .withCause(trigger)));
     }
 
-    private static String open(List<Expectation.Finding> findings) {
+    private static String undecidedClause(List<Expectation.Finding> findings) {
         var names = findings.stream()
                 .filter(Expectation.Finding::isOpen)
                 .map(Expectation.Finding::name)
@@ -394,7 +424,7 @@ final class RunVerdict {
         return names.isEmpty() ? "" : " before it was decided whether " + names;
     }
 
-    private SortedMap<String, Long> traffic() {
+    private SortedMap<String, Long> networkCounters() {
         var counters = new TreeMap<String, Long>();
         ring.network().traffic().total().forEach((kind, amount) -> {
             counters.put("messages." + kind, amount.messages());

@@ -13,6 +13,9 @@ final class SamplingRules {
     /** The utilization of a CPU, disk or network interface by a workload, above which its pauses would speed up streams. */
     private static final double UTILIZATION_MAX = 0.01;
 
+    private static final double ASSUMED_REPLICAS = 3;
+    private static final double NANOS_PER_SECOND = 1e9;
+
     private SamplingRules() {}
 
     /** All workloads sample or none does, because the coordinators learn the latencies of replicas from all of them. */
@@ -49,16 +52,16 @@ final class SamplingRules {
 
     /** Assumes that every request reaches three replicas, and that each reads the value from its disk. */
     private static boolean isLight(Workload workload, RunningRing ring) {
-        double perNode = workload.rate().peak()
-                * Math.min(1, 3.0 / Math.max(1, ring.nodes().size()));
+        double requestsPerNode = workload.rate().peak()
+                * Math.min(1, ASSUMED_REPLICAS / Math.max(1, ring.nodes().size()));
         for (var node : ring.nodes()) {
             var settings = node.settings();
             var costs = settings.costs();
-            double cpu = (double) costs.request().median().toNanos() / costs.cores() / 1e9;
-            double disk = costs.readNanos(workload.valueBytes(), settings.storage()) / 1e9;
+            double cpuSeconds = (double) costs.request().median().toNanos() / costs.cores() / NANOS_PER_SECOND;
+            double diskSeconds = costs.readNanos(workload.valueBytes(), settings.storage()) / NANOS_PER_SECOND;
             long bandwidth = settings.network().egress();
-            double network = bandwidth == 0 ? 0 : (double) workload.valueBytes() / bandwidth;
-            if (perNode * Math.max(cpu, Math.max(disk, network)) > UTILIZATION_MAX) {
+            double networkSeconds = bandwidth == 0 ? 0 : (double) workload.valueBytes() / bandwidth;
+            if (requestsPerNode * Math.max(cpuSeconds, Math.max(diskSeconds, networkSeconds)) > UTILIZATION_MAX) {
                 return false;
             }
         }

@@ -57,13 +57,13 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
     private final Map<NodeId, AddedNode> added = new TreeMap<>();
 
     /** The operations whose outcome the test has seen. */
-    private final Set<TrackedOperation> seen = new LinkedHashSet<>();
+    private final Set<TrackedOperation> seenOperations = new LinkedHashSet<>();
 
     /** The operation whose outcome each error has reported. A test that ends with the error has not accepted the outcome. */
-    private final IdentityHashMap<Throwable, TrackedOperation> reported = new IdentityHashMap<>();
+    private final IdentityHashMap<Throwable, TrackedOperation> operationsByError = new IdentityHashMap<>();
 
     /** The exception after which the simulation cannot continue, even if the test has caught it. */
-    private Optional<Throwable> fatal = Optional.empty();
+    private Optional<Throwable> fatalError = Optional.empty();
 
     /** Whether the last wait was ended by its condition, possibly between two events of the same instant. */
     private boolean wasConditionMet;
@@ -92,8 +92,8 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
     /** Ends the run, and returns its result. Unless the test has failed, the ring first settles. */
     public RunResult finish(Optional<Throwable> testFailure) {
         hasEnded = true;
-        testFailure.map(thrown -> reported.get(thrown)).ifPresent(seen::remove);
-        return run.runAfterTest(testFailure.or(() -> fatal), seen::contains);
+        testFailure.map(thrown -> operationsByError.get(thrown)).ifPresent(seenOperations::remove);
+        return run.runAfterTest(testFailure.or(() -> fatalError), seenOperations::contains);
     }
 
     /** Implements {@link SimulatedRing#close} for a ring that no test framework manages. */
@@ -102,9 +102,9 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
             return;
         }
         try (this) {
-            seen.addAll(ring.unfinishedOperations());
+            seenOperations.addAll(ring.unfinishedOperations());
             var heal = new Heal();
-            boolean canContinue = fatal.isEmpty() && run.fatalViolation().isEmpty();
+            boolean canContinue = fatalError.isEmpty() && run.fatalViolation().isEmpty();
             if (canContinue && parts.faults.isActive(heal::ends)) {
                 inject(heal);
             }
@@ -133,18 +133,18 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
 
     @Override
     public void onOutcomeSeen(TrackedOperation operation, Optional<Throwable> error) {
-        seen.add(operation);
-        error.ifPresent(thrown -> reported.put(thrown, operation));
+        seenOperations.add(operation);
+        error.ifPresent(thrown -> operationsByError.put(thrown, operation));
     }
 
     @Override
     public boolean runUntil(BooleanSupplier condition, Optional<Duration> within) {
         wasConditionMet = false;
-        advance(() -> run.runUntil(() -> isMet(condition), within));
+        advance(() -> run.runUntil(() -> pollCondition(condition), within));
         return wasConditionMet;
     }
 
-    private boolean isMet(BooleanSupplier condition) {
+    private boolean pollCondition(BooleanSupplier condition) {
         wasConditionMet = wasConditionMet || condition.getAsBoolean();
         return wasConditionMet;
     }
@@ -166,7 +166,7 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
         try {
             limit = phase.get();
         } catch (ActorFailedException | PluginException | UnreadableDiskException failure) {
-            fatal = Optional.of(failure);
+            fatalError = Optional.of(failure);
             throw failure;
         }
         var problem = run.fatalViolation().or(() -> limit.map(EarlyEnd::reason));
@@ -187,7 +187,7 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
     }
 
     /** Moves to a point that {@code at:} can name, so that the recorded scenario repeats the run. */
-    private void beforeStep() {
+    private void advanceToStepTime() {
         begin();
         if (wasConditionMet) {
             runUntil(() -> false, Optional.of(INSTANT));
@@ -215,7 +215,7 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
 
     /** Adds the actions to the timeline, and executes them now. Returns the action that ends their faults after a delay. */
     Consumer<Duration> execute(List<Step.Action> actions) {
-        beforeStep();
+        advanceToStepTime();
         var executed = actions.stream().map(this::execute).toList();
         return delay -> executed.forEach(injection -> end(injection, delay));
     }
@@ -236,12 +236,13 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
 
     /** Ends a fault after a delay, and records its duration in its step. */
     private void end(Injection injection, Duration delay) {
-        beforeStep();
+        advanceToStepTime();
         var lasted = ring.now().plus(delay).minus(injection.at());
-        var limited = ((Fault) injection.action()).lasting(lasted.isZero() ? INSTANT : lasted);
+        var boundedFault = ((Fault) injection.action()).lasting(lasted.isZero() ? INSTANT : lasted);
         for (var fault : injection.started()) {
             if (parts.faults.active().contains(fault)) {
-                run.amend(timeline -> timeline.set(injection.index(), new Step(new Step.At(injection.at()), limited)));
+                run.amend(timeline ->
+                        timeline.set(injection.index(), new Step(new Step.At(injection.at()), boundedFault)));
                 parts.faults.end(fault, delay);
             }
         }
@@ -321,7 +322,7 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
 
     /** Adds an operation to the timeline, and starts it as the step of the recorded scenario will. */
     TrackedOperation start(OperatorAction action) {
-        beforeStep();
+        advanceToStepTime();
         ring.steadyState().end();
         if (action instanceof OperatorAction.Bootstrap join && join.tokens().isEmpty()) {
             ring.add(join.node(), join.location(), List.of()); // The node asks a member for its token.

@@ -39,12 +39,10 @@ final class SettlingPhase {
 
     /** Waits for the ring to settle, then checks the end-of-run invariants. */
     Optional<EarlyEnd> finish(RunLimits limits) {
-        var began = ring.now();
-        while (!limits.isPastDeadline() && limits.keepsWaiting(began, SETTLING_MAX)) {
+        var start = ring.now();
+        while (!limits.isPastDeadline() && limits.keepsWaiting(start, SETTLING_MAX)) {
             parts.scheduledChecks.runDue(ring.now());
-            if ((parts.settling.isAgreed() || hasTokenCollision())
-                    && RingInvariants.holds(RingInvariants.requestsEnd(ring))
-                    && RingInvariants.holds(RingInvariants.nothingLeaks(ring, ring.openResources()))) {
+            if (hasSettled()) {
                 break;
             }
             limits.runFor(STEP);
@@ -52,13 +50,10 @@ final class SettlingPhase {
         if (parts.progress.isStopped()) {
             return parts.progress.end();
         }
+
         if (parts.settling.faultFreeSince().isPresent()) {
             parts.statements.finish(limits);
-            if (hasTokenCollision()) {
-                invariants.skip(Check.VOTERS_ARE_MEMBERS, "two nodes have the same tokens");
-            } else if (limits.await(parts.watchers.metadata()::hasSpread, STEP, SPREADING_MAX)) {
-                parts.watchers.metadata().finish();
-            }
+            checkMetadata(limits);
             awaitRequests();
             if (parts.progress.isStopped()) {
                 return parts.progress.end();
@@ -70,12 +65,27 @@ final class SettlingPhase {
             List.of(Check.LIVENESS_IS_KNOWN, Check.VOTERS_ARE_MEMBERS, Check.SCHEMAS_AGREE)
                     .forEach(check -> invariants.skip(check, FAULT_AT_END));
         }
+
         checkSettledRing();
         parts.sampler.finishCompactions();
         return Optional.empty();
     }
 
-    /** Such a ring never agrees, and the check of the views reports why. */
+    private boolean hasSettled() {
+        return (parts.settling.isAgreed() || hasTokenCollision())
+                && RingInvariants.holds(RingInvariants.requestsEnd(ring))
+                && RingInvariants.holds(RingInvariants.nothingLeaks(ring, ring.openResources()));
+    }
+
+    private void checkMetadata(RunLimits limits) {
+        if (hasTokenCollision()) {
+            invariants.skip(Check.VOTERS_ARE_MEMBERS, "two nodes have the same tokens");
+        } else if (limits.await(parts.watchers.metadata()::hasSpread, STEP, SPREADING_MAX)) {
+            parts.watchers.metadata().finish();
+        }
+    }
+
+    /** A ring with a token collision never agrees, and the check of the views reports why. */
     private boolean hasTokenCollision() {
         return !RingInvariants.tokenCollisions(ring).isEmpty();
     }
@@ -91,25 +101,28 @@ final class SettlingPhase {
         ring.deliverPending();
         invariants.check(Check.VIEWS_AGREE, () -> RingInvariants.viewsAgree(ring));
         invariants.report(Check.LAST_COPIES_ARE_KEPT, new LastCopies(parts.history).check(this::liveWrites));
-        var held = RingInvariants.replicasHoldTheirRanges(ring, Optional.of(parts.history));
+        var rangesResult = RingInvariants.replicasHoldTheirRanges(ring, Optional.of(parts.history));
         invariants.report(
                 Check.RANGES_ARE_HELD,
-                EmptyReplicas.addTo(held, parts.log.effects().ended()));
+                EmptyReplicas.addTo(rangesResult, parts.log.effects().ended()));
         invariants.check(Check.BYTES_ARE_CONSERVED, () -> RingInvariants.bytesAreConserved(ring));
         invariants.check(Check.SESSIONS_AGREE, () -> RingInvariants.sessionsAgree(ring));
         invariants.check(Check.MEMBERSHIP_MATCHES_OPERATIONS, () -> RingInvariants.membershipMatchesOperations(ring));
+
         if (parts.settling.faultFreeSince().isPresent()) {
             awaitRequests(); // The checks above take virtual time, in which a batch of hints may have been sent.
         }
         invariants.check(Check.REQUESTS_END, () -> RingInvariants.requestsEnd(ring));
         invariants.check(Check.NOTHING_LEAKS, () -> RingInvariants.nothingLeaks(ring, ring.openResources()));
         parts.watchers.hosts().finish(parts.settling.faultFreeSince().isPresent());
+
         var disks = new DiskChecks(ring, parts.log, invariants);
         disks.checkCleanups(parts.history, parts.faults.faultFreeSince());
         disks.checkFiles();
         disks.checkIndexes();
-        var settled = new PluginControl(parts, PluginControl.Caller.FINAL_INVARIANT).ring();
-        parts.scenario().invariants().forEach(custom -> invariants.check(custom, settled));
+
+        var settledRing = new PluginControl(parts, PluginControl.Caller.FINAL_INVARIANT).ring();
+        parts.scenario().invariants().forEach(custom -> invariants.check(custom, settledRing));
     }
 
     private List<AcknowledgedWrite> liveWrites() {

@@ -97,39 +97,46 @@ final class SettlingTracker {
     }
 
     boolean isAnyNodeRestarting() {
-        return ring.nodes().stream()
-                .anyMatch(node -> node.startsAgain()
-                        || (node.isRunning()
-                                && node.mode() == Mode.STARTING
-                                && node.disk().stage() == NodeRecord.Stage.COMPLETED));
+        return ring.nodes().stream().anyMatch(node -> node.startsAgain() || isStartingMember(node));
+    }
+
+    private static boolean isStartingMember(RunningNode node) {
+        return node.isRunning() && node.mode() == Mode.STARTING && node.disk().stage() == NodeRecord.Stage.COMPLETED;
     }
 
     /** Returns whether a host is starting or joining by itself, and may still succeed because the last change was recent. */
     boolean isAnyHostJoining() {
         return ring.deployment().joinsAutomatically()
-                && ring.nodes().stream()
-                        .anyMatch(node -> node.isRunning()
-                                && node.isPresent()
-                                && (node.mode() == Mode.STARTING || node.mode() == Mode.JOINING))
-                && undisturbedSince()
-                        .filter(since -> since.plus(JOINING_MAX).compareTo(ring.now()) < 0)
-                        .isEmpty();
+                && ring.nodes().stream().anyMatch(SettlingTracker::isJoining)
+                && wasDisturbedWithin(JOINING_MAX);
+    }
+
+    private static boolean isJoining(RunningNode node) {
+        return node.isRunning() && node.isPresent() && (node.mode() == Mode.STARTING || node.mode() == Mode.JOINING);
+    }
+
+    /** Returns whether a step or a change of a fault has occurred in the given time before now, or is still scheduled. */
+    boolean wasDisturbedWithin(Duration time) {
+        return undisturbedSince()
+                .filter(since -> since.plus(time).compareTo(ring.now()) < 0)
+                .isEmpty();
     }
 
     /** Returns one message for each unfinished activity. */
     List<String> unsettled() {
-        var open = new ArrayList<String>();
-        ring.unfinishedOperations().forEach(operation -> open.add(waiting(operation)));
-        retries.forEach(retry -> open.add(retry.step().action().name() + " has not completed: " + retry.reason()));
-        ring.nodes().stream().filter(RunningNode::startsAgain).forEach(node -> open.add(node + " cannot start"));
+        var activities = new ArrayList<String>();
+        ring.unfinishedOperations().forEach(operation -> activities.add(describeRunning(operation)));
+        retries.forEach(
+                retry -> activities.add(retry.step().action().name() + " has not completed: " + retry.reason()));
+        ring.nodes().stream().filter(RunningNode::startsAgain).forEach(node -> activities.add(node + " cannot start"));
         ring.deliverPending();
-        open.addAll(RingInvariants.problems(RingInvariants.viewsAgree(ring)));
-        open.addAll(RingInvariants.problems(RingInvariants.livenessIsKnown(ring)));
-        open.addAll(RingInvariants.problems(RingInvariants.nothingLeaks(ring, ring.openResources())));
-        return open;
+        activities.addAll(RingInvariants.problems(RingInvariants.viewsAgree(ring)));
+        activities.addAll(RingInvariants.problems(RingInvariants.livenessIsKnown(ring)));
+        activities.addAll(RingInvariants.problems(RingInvariants.nothingLeaks(ring, ring.openResources())));
+        return activities;
     }
 
-    private static String waiting(TrackedOperation operation) {
+    private static String describeRunning(TrackedOperation operation) {
         return operation.name() + " " + operation.node() + " is still running: " + operation.step();
     }
 }

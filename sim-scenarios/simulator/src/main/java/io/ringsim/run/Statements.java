@@ -59,7 +59,7 @@ final class Statements {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
     /** The table that proves that the settled ring accepts schema changes and writes. Steps cannot choose this name. */
-    private static final String PROBE = "Probe";
+    private static final String PROBE_TABLE = "Probe";
 
     private final Scenario scenario;
     private final Duration clientTimeout;
@@ -73,7 +73,7 @@ final class Statements {
     private final Supplier<AvailabilityChecker> availability;
     private final List<MeasuredRequest> measured = new ArrayList<>();
 
-    private int sent;
+    private int sentCount;
     private int openSteps;
     private boolean hasEndedStep;
     private long lastTimestamp;
@@ -128,7 +128,7 @@ final class Statements {
     Supplier<Optional<Duration>> start(CqlStep step, Optional<Duration> retry) {
         int requests = Math.max(1, step.rows());
         var ends = new ArrayList<Duration>();
-        Runnable ended = () -> {
+        Runnable onRowEnded = () -> {
             ends.add(ring.now());
             if (ends.size() == requests) {
                 openSteps--;
@@ -139,41 +139,46 @@ final class Statements {
         invariants.statementsStarted();
         for (int row = 0; row < requests; row++) {
             int key = step.kind().changesRows() ? step.first() + row : StatementAttempt.ALL_KEYS;
-            after(ROW_INTERVAL.multipliedBy(row), () -> attempt(step, key, retry, ring.now(), 0, ended));
+            scheduleAfter(ROW_INTERVAL.multipliedBy(row), () -> attempt(step, key, retry, ring.now(), 0, onRowEnded));
         }
         return () -> ends.stream().skip(requests - 1).findFirst();
     }
 
-    private void after(Duration delay, Runnable task) {
+    private void scheduleAfter(Duration delay, Runnable task) {
         ring.simulation().events().schedule(delay.toNanos(), task);
     }
 
     private void attempt(
-            CqlStep step, int key, Optional<Duration> retry, Duration arrival, int retries, Runnable ended) {
+            CqlStep step, int key, Optional<Duration> retry, Duration arrival, int retries, Runnable onEnded) {
         var table = new StatementAttempt.Table(
                 step.table(), Optional.of(replication()).filter(any -> step.ownsKeyspace()));
         send(step.kind(), table, key, step.node(), ConsistencyLevel.QUORUM, call -> {
             boolean isDecided = call.isAcknowledged() || call.response().status() == CqlReply.Status.INVALID;
-            if (!isDecided && retry.isPresent() && ring.now().compareTo(arrival.plus(RETRYING_MAX)) < 0) {
-                after(retry.get(), () -> attempt(step, key, retry, arrival, retries + 1, ended));
-                return;
+            boolean canRetry = retry.isPresent() && ring.now().compareTo(arrival.plus(RETRYING_MAX)) < 0;
+            if (!isDecided && canRetry) {
+                scheduleAfter(retry.orElseThrow(), () -> attempt(step, key, retry, arrival, retries + 1, onEnded));
+            } else {
+                measured.add(measure(step, call.response(), arrival, retries));
+                onEnded.run();
             }
-            measured.add(new MeasuredRequest(
-                    CqlStep.WORKLOAD,
-                    typeOf(step.kind()),
-                    ConsistencyLevel.QUORUM,
-                    ring.find(step.node())
-                            .map(node -> node.location().datacenter())
-                            .orElse("none"),
-                    arrival,
-                    ring.now(),
-                    retries,
-                    call.response().errorKind(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    0));
-            ended.run();
         });
+    }
+
+    private MeasuredRequest measure(CqlStep step, CqlReply response, Duration arrival, int retries) {
+        String datacenter =
+                ring.find(step.node()).map(node -> node.location().datacenter()).orElse("none");
+        return new MeasuredRequest(
+                CqlStep.WORKLOAD,
+                typeOf(step.kind()),
+                ConsistencyLevel.QUORUM,
+                datacenter,
+                arrival,
+                ring.now(),
+                retries,
+                response.errorKind(),
+                Optional.empty(),
+                Optional.empty(),
+                0);
     }
 
     /** Returns the replication of the scenario's first keyspace, as a CQL map. */
@@ -191,47 +196,64 @@ final class Statements {
             NodeId via,
             ConsistencyLevel level,
             Consumer<StatementAttempt> callback) {
-        long timestamp = Math.max(
-                lastTimestamp + 1,
-                ChronoUnit.MICROS.between(
-                        Instant.EPOCH, ring.simulation().clock().instant()));
-        lastTimestamp = timestamp;
+        long timestamp = nextTimestamp();
         history.rings().watch();
         var row = kind.changesRows()
                 ? Optional.of(row(table.id(), key, via, timestamp))
                 : Optional.<StatementAttempt.Row>empty();
         row.ifPresent(written -> history.losses().track(written.partition()));
-        var call =
-                new StatementAttempt(++sent, kind, table, key, row, level, via, ring.now(), ring.now(), CqlReply.DONE);
-        var isRequired = availability.get().requirement(via, request(call));
-        Consumer<CqlReply> end = reply -> {
-            var ended = call.ended(ring.now(), reply);
-            history.add(ended);
-            if (isRequired.test(reply.outcome())) {
-                checks.require(ended);
+        sentCount++;
+        var call = new StatementAttempt(
+                sentCount, kind, table, key, row, level, via, ring.now(), ring.now(), CqlReply.DONE);
+
+        var mustSucceed = availability.get().requirement(via, request(call));
+        queryAfterPrerequisite(call, timestamp, reply -> {
+            var endedCall = call.ended(ring.now(), reply);
+            history.add(endedCall);
+            if (mustSucceed.test(reply.outcome())) {
+                checks.require(endedCall);
             }
-            log.statementEnded(new RunEvent.StatementEnded(
-                    ended.end(),
-                    via,
-                    ended.start(),
-                    ended.cql().replace("\"", ""),
-                    Optional.of(key).filter(any -> kind.changesRows()),
-                    reply.status().name().toLowerCase(Locale.ROOT),
-                    kind == CqlStep.Kind.READ && ended.isAcknowledged()
-                            ? Amounts.count(reply.rows().size(), "row")
-                            : reply.error()));
-            callback.accept(ended);
-        };
-        call.prerequisite()
-                .ifPresentOrElse(
-                        first -> query(via, first, level, timestamp, reply -> {
-                            if (reply.status() == CqlReply.Status.OK) {
-                                query(via, call.cql(), level, timestamp, end);
-                            } else {
-                                end.accept(reply);
-                            }
-                        }),
-                        () -> query(via, call.cql(), level, timestamp, end));
+            logEnd(endedCall);
+            callback.accept(endedCall);
+        });
+    }
+
+    /** Returns the time in microseconds, made strictly increasing as in a driver. */
+    private long nextTimestamp() {
+        long nowMicros = ChronoUnit.MICROS.between(
+                Instant.EPOCH, ring.simulation().clock().instant());
+        lastTimestamp = Math.max(lastTimestamp + 1, nowMicros);
+        return lastTimestamp;
+    }
+
+    private void logEnd(StatementAttempt call) {
+        CqlReply reply = call.response();
+        boolean hasRows = call.kind() == CqlStep.Kind.READ && call.isAcknowledged();
+        log.statementEnded(new RunEvent.StatementEnded(
+                call.end(),
+                call.via(),
+                call.start(),
+                call.cql().replace("\"", ""),
+                Optional.of(call.key()).filter(any -> call.kind().changesRows()),
+                reply.status().name().toLowerCase(Locale.ROOT),
+                hasRows ? Amounts.count(reply.rows().size(), "row") : reply.error()));
+    }
+
+    /** Sends the statement that a call depends on, if any, and then the call. A failed prerequisite is the call's reply. */
+    private void queryAfterPrerequisite(StatementAttempt call, long timestamp, Consumer<CqlReply> callback) {
+        NodeId via = call.via();
+        var prerequisite = call.prerequisite();
+        if (prerequisite.isEmpty()) {
+            query(via, call.cql(), call.level(), timestamp, callback);
+            return;
+        }
+        query(via, prerequisite.get(), call.level(), timestamp, reply -> {
+            if (reply.status() == CqlReply.Status.OK) {
+                query(via, call.cql(), call.level(), timestamp, callback);
+            } else {
+                callback.accept(reply);
+            }
+        });
     }
 
     /** Places a row by what its coordinator knows. A keyspace that a step creates is replicated like the first one. */
@@ -275,34 +297,25 @@ final class Statements {
 
     /** Sends a statement, and calls back exactly once. */
     private void query(NodeId via, String cql, ConsistencyLevel level, long timestamp, Consumer<CqlReply> callback) {
-        var reply = new CompletableFuture<CqlReply>();
-        ring.find(via)
-                .filter(RunningNode::isRunning)
-                .ifPresentOrElse(
-                        node -> workloads
-                                .cql(node)
-                                .send(
-                                        cql,
-                                        level,
-                                        timestamp,
-                                        CqlRequest.Paging.NONE,
-                                        first -> end(reply, first, callback)),
-                        () -> end(reply, CqlReply.notSent(via + " is not running"), callback));
-        after(
-                clientTimeout,
-                () -> end(
-                        reply,
-                        CqlReply.failed(
-                                CqlReply.Status.UNKNOWN,
-                                MeasuredRequest.CLIENT_TIMEOUT,
-                                "no response before the client's timeout"),
-                        callback));
-    }
+        var firstReply = new CompletableFuture<CqlReply>();
+        Consumer<CqlReply> onReply = reply -> {
+            if (firstReply.complete(reply)) {
+                callback.accept(reply);
+            }
+        };
 
-    private static void end(CompletableFuture<CqlReply> first, CqlReply reply, Consumer<CqlReply> callback) {
-        if (first.complete(reply)) {
-            callback.accept(reply);
+        var coordinator = ring.find(via).filter(RunningNode::isRunning);
+        if (coordinator.isPresent()) {
+            workloads.cql(coordinator.get()).send(cql, level, timestamp, CqlRequest.Paging.NONE, onReply);
+        } else {
+            onReply.accept(CqlReply.notSent(via + " is not running"));
         }
+        scheduleAfter(
+                clientTimeout,
+                () -> onReply.accept(CqlReply.failed(
+                        CqlReply.Status.UNKNOWN,
+                        MeasuredRequest.CLIENT_TIMEOUT,
+                        "no response before the client's timeout")));
     }
 
     private boolean areAllRunning() {
@@ -311,62 +324,92 @@ final class Statements {
 
     /** Makes the last requests to a settled ring without faults. */
     void finish(RunLimits limits) {
-        if ((history.statements().isEmpty() && !scenario.ring().hosting().isFounding())
-                || scenario.keyspaces().isEmpty()) {
+        boolean needsFinalRequests =
+                !history.statements().isEmpty() || scenario.ring().hosting().isFounding();
+        if (!needsFinalRequests || scenario.keyspaces().isEmpty()) {
             return;
         }
-        if (!limits.await(() -> ringHealth.isSettledSince(ring.now()), POLL_INTERVAL, HINTS_MAX)) {
+        if (!checkDelivery(limits)) {
             return;
         }
-        ring.deliverPending();
-        checks.settled(ringHealth.isSettledSince(ring.now()));
-        if (!limits.await(() -> checks.delivery().violations().isEmpty(), POLL_INTERVAL, HINTS_MAX)) {
-            return;
-        }
-        invariants.report(Check.WRITES_REACH_REPLICAS, checks.delivery());
-        var nodes = ring.nodes().stream()
+
+        var coordinators = ring.nodes().stream()
                 .filter(node -> node.acceptsClients() && node.isPresent())
                 .map(RunningNode::id)
                 .toList();
-        var probe = new StatementAttempt.Table(
-                new TableId(scenario.keyspaces().get(0).name(), PROBE), Optional.empty());
-        nodes.stream()
-                .limit(1)
-                .forEach(node -> send(
-                        CqlStep.Kind.CREATE,
-                        probe,
-                        StatementAttempt.ALL_KEYS,
-                        node,
-                        ConsistencyLevel.QUORUM,
-                        call -> {}));
-        awaitResponses(limits);
-        if (!limits.runFor(RequestRules.SCHEMA_SPREADING)) {
+        if (!writeProbeTable(coordinators, limits)) {
             return;
         }
-        nodes.forEach(node ->
-                send(CqlStep.Kind.WRITE, probe, nodes.indexOf(node), node, ConsistencyLevel.QUORUM, call -> {}));
-        awaitResponses(limits);
-        var tables = history.statements().stream()
-                .map(StatementAttempt::table)
-                .distinct()
-                .toList();
-        nodes.forEach(node -> tables.forEach(table ->
-                send(CqlStep.Kind.READ, table, StatementAttempt.ALL_KEYS, node, ConsistencyLevel.QUORUM, call -> {})));
-        awaitResponses(limits);
-        nodes.stream()
-                .limit(areAllRunning() ? 1 : 0)
-                .forEach(node -> tables.forEach(table -> send(
-                        CqlStep.Kind.READ, table, StatementAttempt.ALL_KEYS, node, ConsistencyLevel.ALL, call -> {})));
-        awaitResponses(limits);
+        readAllTables(coordinators, limits);
+
         // The last schema change may have completed an earlier one of unknown outcome.
         if (limits.await(
                 () -> MetadataChecks.schemas(ring).violations().isEmpty(), POLL_INTERVAL, RingHealth.SETTLING)) {
-
             checks.checkSchemas();
         }
     }
 
+    /** Waits for the hints, and checks that the writes have reached their replicas. Returns false if the run was stopped. */
+    private boolean checkDelivery(RunLimits limits) {
+        if (!limits.await(() -> ringHealth.isSettledSince(ring.now()), POLL_INTERVAL, HINTS_MAX)) {
+            return false;
+        }
+        ring.deliverPending();
+        checks.settled(ringHealth.isSettledSince(ring.now()));
+        if (!limits.await(() -> checks.delivery().violations().isEmpty(), POLL_INTERVAL, HINTS_MAX)) {
+            return false;
+        }
+        invariants.report(Check.WRITES_REACH_REPLICAS, checks.delivery());
+        return true;
+    }
+
+    /** Creates a table, and writes one row through each coordinator. Returns false if the run was stopped before the writes. */
+    private boolean writeProbeTable(List<NodeId> coordinators, RunLimits limits) {
+        var table = new StatementAttempt.Table(
+                new TableId(scenario.keyspaces().get(0).name(), PROBE_TABLE), Optional.empty());
+        if (!coordinators.isEmpty()) {
+            send(
+                    CqlStep.Kind.CREATE,
+                    table,
+                    StatementAttempt.ALL_KEYS,
+                    coordinators.get(0),
+                    ConsistencyLevel.QUORUM,
+                    call -> {});
+        }
+        awaitResponses(limits);
+        if (!limits.runFor(RequestRules.SCHEMA_SPREADING)) {
+            return false;
+        }
+
+        for (int key = 0; key < coordinators.size(); key++) {
+            send(CqlStep.Kind.WRITE, table, key, coordinators.get(key), ConsistencyLevel.QUORUM, call -> {});
+        }
+        awaitResponses(limits);
+        return true;
+    }
+
+    /** Reads every table at QUORUM through each coordinator, and then once at ALL if all members are running. */
+    private void readAllTables(List<NodeId> coordinators, RunLimits limits) {
+        var tables = history.statements().stream()
+                .map(StatementAttempt::table)
+                .distinct()
+                .toList();
+        coordinators.forEach(coordinator -> read(tables, coordinator, ConsistencyLevel.QUORUM));
+        awaitResponses(limits);
+
+        if (!coordinators.isEmpty() && areAllRunning()) {
+            read(tables, coordinators.get(0), ConsistencyLevel.ALL);
+        }
+        awaitResponses(limits);
+    }
+
+    private void read(List<StatementAttempt.Table> tables, NodeId via, ConsistencyLevel level) {
+        for (var table : tables) {
+            send(CqlStep.Kind.READ, table, StatementAttempt.ALL_KEYS, via, level, call -> {});
+        }
+    }
+
     private void awaitResponses(RunLimits limits) {
-        limits.await(() -> history.statements().size() == sent, POLL_INTERVAL, clientTimeout.multipliedBy(2));
+        limits.await(() -> history.statements().size() == sentCount, POLL_INTERVAL, clientTimeout.multipliedBy(2));
     }
 }

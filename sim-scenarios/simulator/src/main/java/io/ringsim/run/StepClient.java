@@ -41,28 +41,28 @@ final class StepClient {
 
     private final RunningRing ring;
     private final Duration timeout;
-    private final RunSchedule agenda;
+    private final RunSchedule schedule;
     private final RunListener listener;
-    private final Map<RunEvent.RequestSent, PendingRequest<?>> open = new LinkedHashMap<>();
-    private final Map<Integer, Duration> ends = new HashMap<>();
+    private final Map<RunEvent.RequestSent, PendingRequest<?>> openRequests = new LinkedHashMap<>();
+    private final Map<Integer, Duration> endTimes = new HashMap<>();
     private final Consumer<AcknowledgedWrite> onAcknowledged;
 
     /** For each write that was sent, the report of its acknowledgement. */
-    private final Map<Integer, Runnable> reports = new HashMap<>();
+    private final Map<Integer, Runnable> acknowledgementReports = new HashMap<>();
 
-    private int count;
-    private long timestamp;
+    private int requestCount;
+    private long lastTimestamp;
 
     StepClient(
             RunningRing ring,
-            RunSchedule agenda,
+            RunSchedule schedule,
             RunListener listener,
             Duration timeout,
             Consumer<AcknowledgedWrite> onAcknowledged) {
         this.onAcknowledged = onAcknowledged;
         this.ring = ring;
         this.timeout = timeout;
-        this.agenda = agenda;
+        this.schedule = schedule;
         this.listener = listener;
     }
 
@@ -71,20 +71,22 @@ final class StepClient {
         if (!(step instanceof ClientStep.Send send)) {
             return () -> Optional.of(now);
         }
-        var sent = new RunEvent.RequestSent(now, send.node(), ++count, send.name(), send.key(), send.text());
+
+        requestCount++;
+        var sent = new RunEvent.RequestSent(now, send.node(), requestCount, send.name(), send.key(), send.text());
         listener.onEvent(sent);
         ring.nodes().stream()
                 .filter(node -> node.id().equals(send.node()) && node.isRunning())
                 .findFirst()
                 .ifPresentOrElse(
-                        node -> open.put(sent, send(send, node)),
+                        node -> openRequests.put(sent, send(send, node)),
                         () -> end(sent, false, "connection refused: " + send.node() + " is not running"));
-        agenda.at(now.plus(timeout), () -> {
-            if (open.containsKey(sent)) {
+        schedule.at(now.plus(timeout), () -> {
+            if (openRequests.containsKey(sent)) {
                 end(sent, false, "client timeout: " + send.node() + " did not respond");
             }
         });
-        return () -> Optional.ofNullable(ends.get(sent.request()));
+        return () -> Optional.ofNullable(endTimes.get(sent.request()));
     }
 
     private PendingRequest<?> send(ClientStep.Send step, RunningNode node) {
@@ -92,46 +94,48 @@ final class StepClient {
         if (step.value().isEmpty()) {
             return node.read(PartitionQuery.named(step.table(), key, List.of(ROW)), step.level());
         }
+
         // As in a driver, the later of two writes at one instant wins.
-        timestamp = Math.max(
-                timestamp + 1,
+        lastTimestamp = Math.max(
+                lastTimestamp + 1,
                 ChronoUnit.MICROS.between(
                         Instant.EPOCH, ring.simulation().clock().instant()));
-        var row =
-                Row.of(ROW, Cell.live(COLUMN, timestamp, Bytes.utf8(step.value().get())));
-        var began = ring.now();
-        long written = timestamp;
-        Predicate<Partition> isIn = copy -> copy.rows().stream()
+        var row = Row.of(
+                ROW, Cell.live(COLUMN, lastTimestamp, Bytes.utf8(step.value().get())));
+
+        var start = ring.now();
+        long timestamp = lastTimestamp;
+        Predicate<Partition> containsWrite = copy -> copy.rows().stream()
                 .flatMap(stored -> stored.cell(COLUMN).stream())
-                .anyMatch(cell -> cell.timestamp() >= written);
+                .anyMatch(cell -> cell.timestamp() >= timestamp);
         var partition = new PartitionId(step.table(), key);
-        reports.put(
-                count,
+        acknowledgementReports.put(
+                requestCount,
                 () -> onAcknowledged.accept(new AcknowledgedWrite(
                         partition,
                         step.level(),
                         Optional.of(node.id()),
-                        began,
+                        start,
                         ring.now(),
                         List.of(),
                         List.of(),
-                        isIn)));
+                        containsWrite)));
         return node.write(Mutation.of(step.table(), Partition.of(key, row)), step.level());
     }
 
     /** Logs the responses that have arrived, and returns whether there were any. */
     boolean poll() {
-        int before = open.size();
+        int before = openRequests.size();
         if (before > 0) {
-            new LinkedHashMap<>(open)
+            new LinkedHashMap<>(openRequests)
                     .forEach((sent, request) -> request.outcome().ifPresent(outcome -> end(sent, outcome)));
         }
-        return open.size() < before;
+        return openRequests.size() < before;
     }
 
     private void end(RunEvent.RequestSent sent, Object outcome) {
         if (outcome instanceof WriteOutcome.Written written) {
-            requireNonNull(reports.remove(sent.request())).run();
+            requireNonNull(acknowledgementReports.remove(sent.request())).run();
             end(
                     sent,
                     true,
@@ -148,8 +152,8 @@ final class StepClient {
     }
 
     private void end(RunEvent.RequestSent sent, boolean succeeded, String result) {
-        open.remove(sent);
-        ends.put(sent.request(), ring.now());
+        openRequests.remove(sent);
+        endTimes.put(sent.request(), ring.now());
         listener.onEvent(new RunEvent.RequestEnded(ring.now(), sent.node(), sent.request(), succeeded, result));
     }
 

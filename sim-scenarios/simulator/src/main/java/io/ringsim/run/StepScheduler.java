@@ -31,56 +31,68 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
-/** Starts each step of a timeline when its trigger fires, and records when the steps start and end. */
+/**
+ * Starts each step of a timeline when its trigger fires, and records when the steps start and end. Steps are identified
+ * by their index.
+ *
+ * <p>A step passes through those of these waits that its trigger has: for other steps, for a time, for the nodes to
+ * agree on an earlier topology change, and for a condition. A step with {@code when:} waits for its delay after the
+ * condition. Timers run on the {@link RunSchedule}, and {@link #poll} ends the other waits.
+ */
 final class StepScheduler implements RunListener.Timeline {
 
     /** The time without a step or a change of a fault after which a step stops waiting for the ring. */
     private static final Duration RING_WAIT_MAX = Duration.ofMinutes(5);
 
-    private record Started(String label, Duration at, List<StepProgress> parts) {}
+    private record StepRecord(String label, Duration at, List<StepProgress> parts) {}
 
     private record Timer(int step, Runnable task) {}
 
     private final List<Step> steps;
     private StepOrder order;
-    private final Observations run;
+    private final Observations observations;
     private final RunLog log;
     private final RunSchedule agenda;
     private final SettlingTracker settling;
-    private final Function<Step, StepProgress> execute;
+    private final Function<Step, StepProgress> stepExecutor;
     private final SortedSet<Integer> awaitingSteps = new TreeSet<>();
     private final SortedMap<Integer, Condition> awaitingConditions = new TreeMap<>();
 
     /** The steps that wait for the live nodes to agree on the ring, with the time since which they do. */
     private final SortedMap<Integer, Duration> awaitingRing = new TreeMap<>();
 
-    private final SortedMap<Integer, StepProgress> running = new TreeMap<>();
+    private final SortedMap<Integer, StepProgress> runningSteps = new TreeMap<>();
     private final List<Timer> timers = new ArrayList<>();
-    private final BitSet armed = new BitSet();
-    private final BitSet begun = new BitSet();
-    private final BitSet finished = new BitSet();
-    private final BitSet omitted = new BitSet();
+
+    /** The steps whose condition is {@linkplain Condition#isArmed armed}. A condition stays armed. */
+    private final BitSet armedSteps = new BitSet();
+
+    private final BitSet begunSteps = new BitSet();
+    private final BitSet finishedSteps = new BitSet();
+
+    /** The steps that were cancelled or have expired. They count as begun and finished, so later steps can start. */
+    private final BitSet omittedSteps = new BitSet();
+
     private final boolean hasLivenessConditions;
 
     /** The steps in the order of their start, by the index of their first part. */
-    private final Map<Integer, Started> started = new LinkedHashMap<>();
+    private final Map<Integer, StepRecord> stepRecords = new LinkedHashMap<>();
 
     StepScheduler(
             List<Step> steps,
-            Observations run,
+            Observations observations,
             RunLog log,
             RunSchedule agenda,
             SettlingTracker settling,
-            Function<Step, StepProgress> execute) {
+            Function<Step, StepProgress> stepExecutor) {
         this.steps = new ArrayList<>(steps);
         this.order = new StepOrder(steps);
-        this.run = run;
+        this.observations = observations;
         this.log = log;
         this.agenda = agenda;
         this.settling = settling;
-        this.execute = execute;
+        this.stepExecutor = stepExecutor;
         this.hasLivenessConditions =
                 steps.stream().flatMap(step -> step.start().guard().stream()).anyMatch(Condition::isAboutLiveness);
     }
@@ -91,16 +103,16 @@ final class StepScheduler implements RunListener.Timeline {
 
     /** Cancels the pending steps that an amended timeline omits, and adds its new steps. Equal steps can differ in identity. */
     void amend(List<Step> amended) {
-        Set<Step> added = Collections.newSetFromMap(new IdentityHashMap<>());
-        added.addAll(amended);
+        Set<Step> newSteps = Collections.newSetFromMap(new IdentityHashMap<>());
+        newSteps.addAll(amended);
         int previousCount = steps.size();
         for (int i = 0; i < previousCount; i++) {
-            if (!begun.get(i) && !added.contains(steps.get(i))) {
+            if (!begunSteps.get(i) && !newSteps.contains(steps.get(i))) {
                 cancel(i);
             }
         }
-        steps.forEach(added::remove);
-        amended.stream().filter(added::contains).forEach(steps::add);
+        steps.forEach(newSteps::remove);
+        amended.stream().filter(newSteps::contains).forEach(steps::add);
         order = new StepOrder(steps);
         awaitTriggersFrom(previousCount);
     }
@@ -118,27 +130,27 @@ final class StepScheduler implements RunListener.Timeline {
     private void omit(int index) {
         awaitingConditions.remove(index);
         awaitingSteps.remove(index);
-        begun.set(index);
-        finished.set(index);
-        omitted.set(index);
+        begunSteps.set(index);
+        finishedSteps.set(index);
+        omittedSteps.set(index);
     }
 
     @Override
     public List<Step> pending() {
         return IntStream.range(0, steps.size())
-                .filter(index -> !begun.get(index))
+                .filter(index -> !begunSteps.get(index))
                 .mapToObj(steps::get)
                 .toList();
     }
 
     @Override
     public boolean hasOperationsLeft() {
-        for (int i = finished.nextClearBit(0); i < steps.size(); i = finished.nextClearBit(i + 1)) {
+        for (int i = finishedSteps.nextClearBit(0); i < steps.size(); i = finishedSteps.nextClearBit(i + 1)) {
             if (steps.get(i).action() instanceof OperatorAction) {
                 return true;
             }
         }
-        return !run.ring().unfinishedOperations().isEmpty();
+        return !observations.ring().unfinishedOperations().isEmpty();
     }
 
     private void awaitTriggersFrom(int first) {
@@ -167,7 +179,7 @@ final class StepScheduler implements RunListener.Timeline {
 
     private void schedule(int index, Duration time) {
         setTimer(index, time, () -> {
-            if (topologyChangeBefore(index).isPresent() && !RingAgreement.isReached(run.ring())) {
+            if (topologyChangeBefore(index).isPresent() && !RingAgreement.isReached(observations.ring())) {
                 awaitingRing.put(index, now());
             } else {
                 trigger(index);
@@ -176,15 +188,16 @@ final class StepScheduler implements RunListener.Timeline {
     }
 
     private void trigger(int index) {
-        steps.get(index)
-                .start()
-                .guard()
-                .filter(any -> steps.get(index).start() instanceof Step.Relative)
-                .ifPresentOrElse(guard -> await(index, guard), () -> start(index));
+        var start = steps.get(index).start();
+        if (start instanceof Step.Relative && start.guard().isPresent()) {
+            await(index, start.guard().orElseThrow());
+        } else {
+            start(index);
+        }
     }
 
-    private void await(int index, Condition written) {
-        var condition = written.startWaiting(now());
+    private void await(int index, Condition declaredCondition) {
+        var condition = declaredCondition.startWaiting(now());
         awaitingConditions.put(index, condition);
         if (condition.deadline().isPresent()) {
             setTimer(index, condition.deadline().get(), () -> {
@@ -229,7 +242,7 @@ final class StepScheduler implements RunListener.Timeline {
 
     /** A partition without an end can keep the nodes apart for ever, and the waiting step may be the one that heals it. */
     private void pollRing() {
-        boolean isAgreed = !awaitingRing.isEmpty() && RingAgreement.isReached(run.ring());
+        boolean isAgreed = !awaitingRing.isEmpty() && RingAgreement.isReached(observations.ring());
         for (var waiting : new TreeMap<>(awaitingRing).entrySet()) {
             int index = waiting.getKey();
             var limit = now().minus(RING_WAIT_MAX);
@@ -259,31 +272,41 @@ final class StepScheduler implements RunListener.Timeline {
         do {
             pollRing();
             for (int index : List.copyOf(awaitingConditions.keySet())) {
-                if (awaitingConditions.containsKey(index) && holds(index)) {
-                    awaitingConditions.remove(index);
-                    if (steps.get(index).start() instanceof Step.When when
-                            && !when.delay().isZero()) {
-                        schedule(index, now().plus(when.delay()));
-                    } else {
-                        start(index);
-                    }
-                    agenda.runDue(now());
-                } else if (awaitingConditions.containsKey(index)
-                        && awaitingConditions.get(index).hasExpired(now())) {
-                    expire(index, awaitingConditions.get(index));
-                }
+                pollCondition(index);
             }
-            running.forEach((index, progress) -> finished.set(index, progress.isFinished()));
-            running.keySet().removeIf(finished::get);
-            hasReleased = awaitingSteps.removeIf(this::release);
+            runningSteps.forEach((index, progress) -> finishedSteps.set(index, progress.isFinished()));
+            runningSteps.keySet().removeIf(finishedSteps::get);
+            hasReleased = awaitingSteps.removeIf(this::scheduleIfDue);
         } while (hasReleased);
     }
 
-    private boolean holds(int index) {
+    /** Starts or expires a step that waits for a condition. An earlier step of the same poll may have ended the wait. */
+    private void pollCondition(int index) {
+        var condition = awaitingConditions.get(index);
+        if (condition == null) {
+            return;
+        }
+        if (armAndTest(index)) {
+            awaitingConditions.remove(index);
+            if (steps.get(index).start() instanceof Step.When when
+                    && !when.delay().isZero()) {
+                schedule(index, now().plus(when.delay()));
+            } else {
+                start(index);
+            }
+            agenda.runDue(now());
+        } else if (awaitingConditions.containsKey(index) && condition.hasExpired(now())) {
+            expire(index, condition);
+        }
+    }
+
+    /** Arms the condition of a step if it can be armed now, and returns whether the armed condition holds. */
+    private boolean armAndTest(int index) {
         var start = steps.get(index).start();
         var condition = requireNonNull(awaitingConditions.get(index));
-        armed.set(index, armed.get(index) || start instanceof Step.Relative || condition.isArmed(run));
-        return armed.get(index) && condition.holds(run);
+        armedSteps.set(
+                index, armedSteps.get(index) || start instanceof Step.Relative || condition.isArmed(observations));
+        return armedSteps.get(index) && condition.holds(observations);
     }
 
     /** Returns whether a condition such as {@code n1 is up} has become true. Does not run the simulation. */
@@ -298,13 +321,14 @@ final class StepScheduler implements RunListener.Timeline {
 
     private boolean hasTrigger(Predicate<Condition> kind) {
         return awaitingConditions.entrySet().stream()
-                .anyMatch(entry -> kind.test(entry.getValue()) && holds(entry.getKey()));
+                .anyMatch(entry -> kind.test(entry.getValue()) && armAndTest(entry.getKey()));
     }
 
     /** Schedules a step if the steps that it waits for have started or finished. Returns whether they have. */
-    private boolean release(int index) {
+    private boolean scheduleIfDue(int index) {
         var start = (Step.Relative) steps.get(index).start();
-        boolean isDue = order.awaitedBy(index).orElseThrow().isIn(start instanceof Step.After ? finished : begun);
+        boolean isDue =
+                order.awaitedBy(index).orElseThrow().isIn(start instanceof Step.After ? finishedSteps : begunSteps);
         if (isDue) {
             schedule(index, now().plus(start.delay()));
             agenda.runDue(now());
@@ -314,35 +338,35 @@ final class StepScheduler implements RunListener.Timeline {
 
     private void start(int index) {
         var step = steps.get(index);
-        begun.set(index);
+        begunSteps.set(index);
         if (step.ifPresent() && !isPresent(step)) {
             log.leaveOut(step, "the node is not in the ring");
-            finished.set(index);
+            finishedSteps.set(index);
             return;
         }
-        var progress = execute.apply(step);
-        running.put(index, progress);
+        var progress = stepExecutor.apply(step);
+        runningSteps.put(index, progress);
         record(order.partsOf(index).from(), step, progress);
     }
 
     /** A fault can also target a node that is still joining. */
     private boolean isPresent(Step step) {
+        boolean acceptsJoiningNode = step.action() instanceof Fault || step.action() instanceof OperatorAction.Resume;
         return step.node()
-                .flatMap(run::find)
-                .filter(node -> (step.action() instanceof Fault || step.action() instanceof OperatorAction.Resume)
-                        ? node.isPresent()
-                        : node.ownsTokens())
+                .flatMap(observations::find)
+                .filter(node -> acceptsJoiningNode ? node.isPresent() : node.ownsTokens())
                 .isPresent();
     }
 
     /** Records a step that a test or an interactive user has started now. */
     void add(Step step, StepProgress progress) {
-        record(steps.size() + started.size(), step, progress);
+        record(steps.size() + stepRecords.size(), step, progress);
     }
 
     private void record(int index, Step step, StepProgress progress) {
         settling.begun();
-        started.computeIfAbsent(index, any -> new Started(step.label(), now(), new ArrayList<>()))
+        stepRecords
+                .computeIfAbsent(index, any -> new StepRecord(step.label(), now(), new ArrayList<>()))
                 .parts()
                 .add(progress);
     }
@@ -354,25 +378,24 @@ final class StepScheduler implements RunListener.Timeline {
 
     /** Describes the trigger of a step that has not started, or returns empty if all have. */
     Optional<String> untriggered() {
-        return Stream.concat(
-                        conditions().stream().map(condition -> "when " + condition.text()),
-                        awaitingSteps.stream()
-                                .map(index -> steps.get(index).label() + " waits for "
-                                        + steps.get(order.awaitedBy(index)
-                                                        .orElseThrow()
-                                                        .from())
-                                                .label()))
-                .findFirst()
-                .or(() -> begun.stream()
-                        .filter(index -> !omitted.get(index)
-                                && !started.containsKey(order.partsOf(index).from()))
-                        .mapToObj(index -> steps.get(index).label() + " found none of its nodes in the ring")
-                        .findFirst());
+        if (!awaitingConditions.isEmpty()) {
+            return Optional.of("when " + conditions().iterator().next().text());
+        }
+        if (!awaitingSteps.isEmpty()) {
+            int index = awaitingSteps.first();
+            var awaitedStep = steps.get(order.awaitedBy(index).orElseThrow().from());
+            return Optional.of(steps.get(index).label() + " waits for " + awaitedStep.label());
+        }
+        return begunSteps.stream()
+                .filter(index -> !omittedSteps.get(index)
+                        && !stepRecords.containsKey(order.partsOf(index).from()))
+                .mapToObj(index -> steps.get(index).label() + " found none of its nodes in the ring")
+                .findFirst();
     }
 
     /** Returns the steps that have started, in that order. A step that is still in progress ends now. */
     List<RunResult.StepRun> steps() {
-        return started.values().stream()
+        return stepRecords.values().stream()
                 .map(step -> new RunResult.StepRun(
                         step.label(),
                         step.at(),
@@ -384,6 +407,6 @@ final class StepScheduler implements RunListener.Timeline {
     }
 
     private Duration now() {
-        return run.ring().now();
+        return observations.ring().now();
     }
 }

@@ -18,6 +18,7 @@ import io.ringsim.verdict.CheckResult;
 import io.ringsim.workload.Workload;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -84,18 +85,24 @@ final class TimelinePhase {
             parts.assertions.reportTo(invariants); // a log begins with the ring, even if the start has failed
         }
         timeline.begin();
-        parts.start.design().tables().stream()
-                .flatMap(table -> Stream.of(
-                        table.traffic().reads().length(),
-                        table.traffic().writes().length()))
-                .filter(stages -> !stages.isZero())
-                .forEach(stages -> parts.agenda.at(stages, () -> {}));
+        extendForTrafficStages();
         parts.checker
                 .comparisonTimes()
                 .forEach(dueTime -> parts.scheduledChecks.at(dueTime, () -> parts.checker.compareViews(dueTime)));
         parts.scenario().invariants().forEach(this::schedule);
         parts.scenario().metrics().forEach(this::sample);
         pollHangs();
+    }
+
+    /** Keeps the phase going until the declared traffic has passed through all its stages. */
+    private void extendForTrafficStages() {
+        for (var table : parts.start.design().tables()) {
+            for (var rate : List.of(table.traffic().reads(), table.traffic().writes())) {
+                if (!rate.length().isZero()) {
+                    parts.agenda.at(rate.length(), () -> {});
+                }
+            }
+        }
     }
 
     /** Keeps the phase going for the duration of a workload that has just started. */
@@ -151,17 +158,8 @@ final class TimelinePhase {
      */
     private Optional<EarlyEnd> runTimeline(BooleanSupplier isFinished, BooleanSupplier wakeUp) {
         while (true) {
-            if (timeline.hasProbeTrigger()) {
-                timeline.poll(); // first, because the checks below may run the simulation
-            }
-            parts.watchers.sources().poll(ring::deliverPending);
-            parts.agenda.runDue(ring.now());
-            parts.scheduledChecks.runDue(ring.now());
-            parts.operations.checkEnded();
-            amend(); // before the steps that have waited for those operations start
-            timeline.poll();
-            parts.operations.checkEnded(); // those that were rejected at once
-            amend();
+            runDueSteps();
+
             int ended = ring.endedOperations(); // before the checks, which may run the simulation past another end
             checkAfterEvents();
             boolean mayStepBeDue = ring.endedOperations() > ended;
@@ -172,9 +170,26 @@ final class TimelinePhase {
             if (limit.isPresent()) {
                 return limit;
             }
+
             parts.log.clearNewEvents();
-            ring.runUntil(() -> wantsAttention(ended) || wakeUp.getAsBoolean(), untilNext());
+            ring.runUntil(() -> pollForEvents(ended) || wakeUp.getAsBoolean(), timeUntilNextTask());
         }
+    }
+
+    /** Runs the tasks that are due, handles the operations that have ended, and starts the steps that they trigger. */
+    private void runDueSteps() {
+        if (timeline.hasProbeTrigger()) {
+            timeline.poll(); // first, because the checks below may run the simulation
+        }
+        parts.watchers.sources().poll(ring::deliverPending);
+        parts.agenda.runDue(ring.now());
+        parts.scheduledChecks.runDue(ring.now());
+
+        parts.operations.checkEnded();
+        amend(); // before the steps that have waited for those operations start
+        timeline.poll();
+        parts.operations.checkEnded(); // those that were rejected at once
+        amend();
     }
 
     /** Lets the listener cancel and append steps. */
@@ -261,7 +276,7 @@ final class TimelinePhase {
         return delay.compareTo(MIN_GOSSIP_LAG) > 0 ? delay : MIN_GOSSIP_LAG;
     }
 
-    private boolean wantsAttention(int endedOperations) {
+    private boolean pollForEvents(int endedOperations) {
         return parts.stepClient.poll()
                 || parts.statements.poll()
                 || parts.progress.afterTurn()
@@ -272,18 +287,18 @@ final class TimelinePhase {
                 || (parts.probes.takeNewVisits() && timeline.hasProbeTrigger());
     }
 
-    private Duration untilNext() {
-        var plans = Stream.concat(
+    private Duration timeUntilNextTask() {
+        var taskTimes = Stream.concat(
                         Stream.of(parts.agenda.next(), parts.scheduledChecks.next()),
                         timeline.conditions().stream().map(Condition::nextEvaluation))
                 .flatMap(Optional::stream);
-        var next = Stream.concat(limits.upcoming(), plans)
+        var next = Stream.concat(limits.upcoming(), taskTimes)
                 .min(Comparator.naturalOrder())
                 .orElseThrow();
-        var left = next.minus(ring.now());
-        return (isGossipSpreading() || settling.isAnyHostJoining()) && left.compareTo(POLL_INTERVAL) > 0
+        var remaining = next.minus(ring.now());
+        return (isGossipSpreading() || settling.isAnyHostJoining()) && remaining.compareTo(POLL_INTERVAL) > 0
                 ? POLL_INTERVAL
-                : left;
+                : remaining;
     }
 
     /** Returns whether a node has reached a state that a step waits for, but not all peers have seen it yet. */
@@ -293,12 +308,13 @@ final class TimelinePhase {
     }
 
     private boolean isOver() {
-        boolean busy = ring.unfinishedOperations().stream().anyMatch(operation -> !parts.hangs.hangs(operation));
+        boolean hasActiveOperation =
+                ring.unfinishedOperations().stream().anyMatch(operation -> !parts.hangs.hangs(operation));
         return parts.agenda.isEmpty()
                 && parts.statements.isIdle()
                 && !timeline.isWaitingForRing()
                 && !settling.isAnyHostJoining()
-                && !busy
+                && !hasActiveOperation
                 && (timeline.conditions().isEmpty() || !mayStillTrigger());
     }
 
@@ -311,9 +327,7 @@ final class TimelinePhase {
     private boolean mayStillBeMarked() {
         var detection = RingHealth.detectionTime(parts.scenario().model()).multipliedBy(2);
         return timeline.conditions().stream().anyMatch(Condition::isAboutLiveness)
-                && settling.undisturbedSince()
-                        .filter(since -> since.plus(detection).compareTo(ring.now()) < 0)
-                        .isEmpty();
+                && settling.wasDisturbedWithin(detection);
     }
 
     /**
@@ -323,14 +337,15 @@ final class TimelinePhase {
     private boolean followUp() {
         awaitMessageFaults();
         var end = limits.within(GOSSIP_WAIT_MAX);
-        while (ring.now().compareTo(end) < 0
-                && settling.faultFreeSince().isPresent()
-                && !settling.isAgreed()
-                && !parts.progress.isStopped()) {
+        while (ring.now().compareTo(end) < 0 && isConverging() && !parts.progress.isStopped()) {
             parts.scheduledChecks.runDue(ring.now());
             ring.runUntil(parts.progress::isInterrupted, SettlingPhase.STEP);
         }
         return parts.operations.followUp();
+    }
+
+    private boolean isConverging() {
+        return settling.faultFreeSince().isPresent() && !settling.isAgreed();
     }
 
     /** Waits a limited time for the faults with {@code next:} to match their messages, and then ends them. */

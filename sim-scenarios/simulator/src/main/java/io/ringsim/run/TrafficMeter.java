@@ -33,7 +33,7 @@ final class TrafficMeter {
     private static final int FAR_TAIL_FACTOR = 10;
 
     /** Gossip spreads a change in many steps, which are measured together for this long, in nanoseconds. */
-    private static final long SPREADING = 250_000_000;
+    private static final long SPREADING_NANOS = 250_000_000;
 
     /** The interval of the events for the report doubles whenever the run has had so many. */
     private static final int INTERVALS_MAX = 240;
@@ -44,9 +44,9 @@ final class TrafficMeter {
     private final RunLog log;
     private final Supplier<RequestConditions> conditions;
     private final List<TrafficOutcomes> flows = new ArrayList<>();
-    private long dueAt;
-    private Duration countedAt = Duration.ZERO;
-    private Duration interval = FIRST_INTERVAL;
+    private long measurementDueNanos;
+    private Duration lastLoggedAt = Duration.ZERO;
+    private Duration logInterval = FIRST_INTERVAL;
 
     TrafficMeter(Scenario scenario, RunningRing ring, RunLog log, Workloads drivers, FaultInjector faults) {
         this.ring = ring;
@@ -70,9 +70,10 @@ final class TrafficMeter {
                 }
             }
         }
+
         if (!flows.isEmpty()) {
             ring.traffic().observe(this::onLoadChanged);
-            ring.steadyState().onChange(() -> measureWithin(SPREADING));
+            ring.steadyState().onChange(() -> measureWithin(SPREADING_NANOS));
             log.faults().beforeChange(() -> measureWithin(1));
             scheduleLog();
         }
@@ -95,8 +96,8 @@ final class TrafficMeter {
 
     private void measureWithin(long nanos) {
         long now = ring.clock().nanos();
-        if (dueAt <= now || dueAt > now + nanos) {
-            dueAt = now + nanos;
+        if (measurementDueNanos <= now || measurementDueNanos > now + nanos) {
+            measurementDueNanos = now + nanos;
             ring.simulation().events().schedule(nanos, this::measure);
         }
     }
@@ -110,9 +111,8 @@ final class TrafficMeter {
             for (var flow : flows) {
                 hasChanged |= flow.update(links);
             }
-            if (hasChanged
-                    && interval.compareTo(FIRST_INTERVAL) > 0
-                    && ring.now().minus(countedAt).toSeconds() > 0) {
+            boolean hasLongInterval = logInterval.compareTo(FIRST_INTERVAL) > 0;
+            if (hasChanged && hasLongInterval && ring.now().minus(lastLoggedAt).toSeconds() > 0) {
                 logRequests(); // a long interval must not dilute a short burst
             }
         }
@@ -127,18 +127,20 @@ final class TrafficMeter {
     }
 
     private void scheduleLog() {
-        ring.simulation().events().schedule(interval.toNanos(), () -> {
+        ring.simulation().events().schedule(logInterval.toNanos(), () -> {
             if (ring.traffic().isActive()) {
                 logRequests();
-                interval = interval.multipliedBy(ring.now().dividedBy(interval) >= INTERVALS_MAX ? 2 : 1);
+                if (ring.now().dividedBy(logInterval) >= INTERVALS_MAX) {
+                    logInterval = logInterval.multipliedBy(2);
+                }
                 scheduleLog();
             }
         });
     }
 
     private void logRequests() {
-        var period = new Period(countedAt, ring.now());
-        countedAt = ring.now();
+        var period = new Period(lastLoggedAt, ring.now());
+        lastLoggedAt = ring.now();
         var byTable = requests().in(List.of(period)).coarse().stream()
                 .collect(Collectors.groupingBy(MeasuredRequest::workload, TreeMap::new, Collectors.toList()));
         byTable.values().forEach(requests -> log.onEvent(ring.now(), new Clients.Counted(period.length(), requests)));

@@ -102,7 +102,7 @@ final class TrafficOutcomes {
                 histogram(outcomes, node.location().datacenter(), MeasuredRequest.NO_COORDINATOR)
                         .add(0, 1.0 / ring.nodes().size());
             }
-        } else if (readDelays() || !links.equals(linkUtilization)) {
+        } else if (refreshDelays() || !links.equals(linkUtilization)) {
             links = linkUtilization;
             measure(current, outcomes);
         } else {
@@ -114,9 +114,9 @@ final class TrafficOutcomes {
     }
 
     /** Reads the nodes' queues and the shortest of their timeouts. Returns whether they have changed. */
-    private boolean readDelays() {
+    private boolean refreshDelays() {
         var latest = new LinkedHashMap<NodeId, ReplicaDelay>();
-        long shortest = Long.MAX_VALUE;
+        long shortestTimeout = Long.MAX_VALUE;
         boolean hasChanged = false;
         for (var node : ring.nodes()) {
             var delay = type.isWrite()
@@ -127,13 +127,12 @@ final class TrafficOutcomes {
             hasChanged |= !delays.containsKey(node.id()) || !delay.isCloseTo(delayOf(node.id()), timeout);
             var settings = node.tuningAt(ring.now()).requests();
             if (node.isServing()) {
-                shortest = Math.min(
-                        shortest,
-                        (type.isWrite() ? settings.writeRequestTimeout() : settings.readRequestTimeout()).toNanos());
+                var nodeTimeout = type.isWrite() ? settings.writeRequestTimeout() : settings.readRequestTimeout();
+                shortestTimeout = Math.min(shortestTimeout, nodeTimeout.toNanos());
             }
         }
-        hasChanged |= shortest != timeout;
-        timeout = shortest;
+        hasChanged |= shortestTimeout != timeout;
+        timeout = shortestTimeout;
         if (hasChanged) {
             delays.putAll(latest);
         }
@@ -154,15 +153,9 @@ final class TrafficOutcomes {
             failures = next;
             shares = next.compute();
         }
+
         shares.forEach((outcome, share) -> {
-            var requests = new ArrayList<RequestSample.Request>();
-            for (var request : outcome.error().isEmpty() ? current.requests() : List.<RequestSample.Request>of()) {
-                var group = Objects.requireNonNull(groups.get(request.coordinator()));
-                if (group.location().datacenter().equals(outcome.datacenter())
-                        && group.errorOf(request.targets()).isEmpty()) {
-                    requests.add(request);
-                }
-            }
+            var requests = sampledRequestsOf(outcome, current, groups);
             if (requests.isEmpty()) {
                 histogram(outcomes, outcome.datacenter(), outcome.error()).add(0, share);
             } else {
@@ -177,16 +170,34 @@ final class TrafficOutcomes {
         outcomes.values().removeIf(histogram -> histogram.total() == 0);
     }
 
+    /** Returns the sampled requests that have an outcome. An error has none, because its latency is fixed. */
+    private static List<RequestSample.Request> sampledRequestsOf(
+            FailureShares.Outcome outcome, RequestSample current, Map<NodeId, FailureShares.Group> groups) {
+        if (!outcome.error().isEmpty()) {
+            return List.of();
+        }
+        var requests = new ArrayList<RequestSample.Request>();
+        for (var request : current.requests()) {
+            var group = Objects.requireNonNull(groups.get(request.coordinator()));
+            if (group.location().datacenter().equals(outcome.datacenter())
+                    && group.errorOf(request.targets()).isEmpty()) {
+                requests.add(request);
+            }
+        }
+        return requests;
+    }
+
     /** Returns the group of each coordinator. */
     private Map<NodeId, FailureShares.Group> groups(RequestSample current) {
         var conditions = current.conditions();
         var suspects =
                 new ArrayList<>(ring.nodes().stream().map(RunningNode::id).toList());
-        if (conditions.faults().stream().allMatch(fault -> fault.blocked() == 0)
-                && suspects.stream().allMatch(node -> delayOf(node).network(0) == 0)) {
-            suspects.removeIf(
-                    node -> earliestResponse(node, node, conditions) <= timeout); // the same for all coordinators
+        boolean isSameForAllCoordinators = conditions.faults().stream().allMatch(fault -> fault.blocked() == 0)
+                && suspects.stream().allMatch(node -> delayOf(node).network(0) == 0);
+        if (isSameForAllCoordinators) {
+            suspects.removeIf(node -> earliestResponse(node, node, conditions) <= timeout);
         }
+
         boolean speculates = speculationDelay(new LatencyHistogram()) < timeout;
         var groups = new LinkedHashMap<NodeId, FailureShares.Group>();
         conditions.coordinators().forEach((node, down) -> {
@@ -195,14 +206,8 @@ final class TrafficOutcomes {
                     .collect(Collectors.toCollection(TreeSet::new));
             var indispensable = new TreeSet<>(late);
             indispensable.removeIf(replica -> speculates && !delayOf(replica).isOverloaded());
-            groups.put(
-                    node,
-                    new FailureShares.Group(
-                            ring.node(node).location(),
-                            down,
-                            late,
-                            indispensable,
-                            conditions.paused(node) > clientTimeout.toNanos()));
+            boolean isPaused = conditions.paused(node) > clientTimeout.toNanos();
+            groups.put(node, new FailureShares.Group(ring.node(node).location(), down, late, indispensable, isPaused));
         });
         groups.keySet().removeIf(Predicate.not(current.router()::canCoordinate));
         return groups;
@@ -225,15 +230,16 @@ final class TrafficOutcomes {
             LatencyHistogram timedOut) {
         var responses = new long[requests.size()][];
         var latencies = new long[requests.size()];
-        var usual = new LatencyHistogram();
+        var usualLatencies = new LatencyHistogram();
         for (int i = 0; i < responses.length; i++) {
             responses[i] = RequestSample.responses(requests.get(i), this::delayOf, links);
             latencies[i] = latency(requests.get(i).targets(), responses[i], RequestConditions.NEVER);
             if (latencies[i] < USUAL_LATENCY_MAX) {
-                usual.add(latencies[i], 1);
+                usualLatencies.add(latencies[i], 1);
             }
         }
-        long delay = effectiveSpeculationDelay(requests, responses, latencies, usual);
+
+        long delay = effectiveSpeculationDelay(requests, responses, latencies, usualLatencies);
         for (int i = 0; i < responses.length; i++) {
             var targets = requests.get(i).targets();
             long latency = latencies[i] > delay ? withSpeculation(targets, responses[i], delay) : latencies[i];
@@ -247,8 +253,11 @@ final class TrafficOutcomes {
 
     /** Returns the speculation delay, allowing for the effect of speculative reads on the latency percentile. */
     private long effectiveSpeculationDelay(
-            List<RequestSample.Request> requests, long[][] responses, long[] latencies, LatencyHistogram usual) {
-        long delay = speculationDelay(usual);
+            List<RequestSample.Request> requests,
+            long[][] responses,
+            long[] latencies,
+            LatencyHistogram usualLatencies) {
+        long delay = speculationDelay(usualLatencies);
         var withRetries = new LatencyHistogram();
         for (int i = 0; i < responses.length; i++) {
             long latency = latencies[i] > delay
@@ -281,12 +290,12 @@ final class TrafficOutcomes {
         return targets.completion(delayed);
     }
 
-    private long speculationDelay(LatencyHistogram usual) {
+    private long speculationDelay(LatencyHistogram usualLatencies) {
         var routing = ring.settings().requests().routing();
         var policy = routing.speculation() == ReadRouting.Speculation.NONE
                 ? SpeculativeRetry.NEVER
                 : routing.speculativeRetry();
-        return policy.delay(usual::percentile).map(Duration::toNanos).orElse(RequestConditions.NEVER);
+        return policy.delay(usualLatencies::percentile).map(Duration::toNanos).orElse(RequestConditions.NEVER);
     }
 
     private Duration latencyOfError(String error) {

@@ -29,7 +29,7 @@ final class WorkloadPhase {
     private final InvariantChecks invariants;
 
     /** The number of workloads that have had their final checks. A test may have ended their clients itself. */
-    private int finished;
+    private int finishedWorkloads;
 
     WorkloadPhase(RunParts parts, RunLimits limits) {
         this.limits = limits;
@@ -39,7 +39,7 @@ final class WorkloadPhase {
     }
 
     private boolean isFinished() {
-        return finished == parts.clients.all().size();
+        return finishedWorkloads == parts.clients.all().size();
     }
 
     /** Records that a test has let the clients run until the given time, so that the recorded scenario does the same. */
@@ -57,16 +57,15 @@ final class WorkloadPhase {
         if (isFinished()) {
             return Optional.empty();
         }
-        var running = List.copyOf(
-                parts.clients.all().subList(finished, parts.clients.all().size()));
-        finished += running.size();
+        var running = List.copyOf(parts.clients
+                .all()
+                .subList(finishedWorkloads, parts.clients.all().size()));
+        finishedWorkloads += running.size();
         running.forEach(workload -> workload.clients().stop());
         ring.runUntil(
-                () -> running.stream()
-                                .allMatch(workload -> workload.clients().isStopped()
-                                        || workload.clients().isDone())
-                        || parts.progress.isInterrupted(),
+                () -> running.stream().allMatch(WorkloadPhase::isIdle) || parts.progress.isInterrupted(),
                 FINISHING_MAX);
+
         Optional<EarlyEnd> limit = Optional.empty();
         for (var workload : running) {
             limit = limit.or(() -> finish(workload));
@@ -74,15 +73,20 @@ final class WorkloadPhase {
         return limit;
     }
 
-    private Optional<EarlyEnd> finish(WorkloadChecks stopped) {
-        var workloadClients = stopped.clients();
-        if (!awaitHints(stopped)) {
+    private static boolean isIdle(WorkloadChecks workload) {
+        return workload.clients().isStopped() || workload.clients().isDone();
+    }
+
+    private Optional<EarlyEnd> finish(WorkloadChecks workloadChecks) {
+        var workloadClients = workloadChecks.clients();
+        if (!awaitHints(workloadChecks)) {
             return parts.progress.end();
         }
-        var replicas = replicasOf(stopped);
+        var replicas = replicasOf(workloadChecks);
         invariants.report(Check.WRITES_ARE_DURABLE, replicas.dropped());
         invariants.report(Check.REPAIR_UPDATES_REPLICAS, replicas.missedByRepairs());
         invariants.report(Check.SNAPSHOTS_ARE_COMPLETE, replicas.missedBySnapshots());
+
         if (!hasCoordinator()) {
             ring.runUntil(() -> hasCoordinator() || parts.progress.isInterrupted(), TimelinePhase.MIN_GOSSIP_LAG);
         }
@@ -91,15 +95,16 @@ final class WorkloadPhase {
         if (parts.progress.isStopped()) {
             return parts.progress.end();
         }
+
         parts.clients.reportResponses();
-        invariants.report(Check.REQUESTS_ARE_ANSWERED, stopped.responses());
+        invariants.report(Check.REQUESTS_ARE_ANSWERED, workloadChecks.responses());
         if (workloadClients.isDone()) {
             parts.availability().orElseThrow().checkFinalReads(workloadClients.history(), workloadClients.finishedAt());
         } else {
             invariants.skip(Check.FINAL_READS_SUCCEED, "the final reads did not finish");
         }
         invariants.report(
-                Check.READ_REPAIR_UPDATES_REPLICAS, replicasOf(stopped).unrepaired());
+                Check.READ_REPAIR_UPDATES_REPLICAS, replicasOf(workloadChecks).unrepaired());
         return Optional.empty();
     }
 
@@ -107,38 +112,30 @@ final class WorkloadPhase {
      * Waits for hint delivery, if hints alone can bring all replicas up to date. Returns false if the run was
      * interrupted.
      */
-    private boolean awaitHints(WorkloadChecks stopped) {
+    private boolean awaitHints(WorkloadChecks workloadChecks) {
         var hints = parts.scenario()
                 .tunings()
                 .map(tuning -> tuning.requests().hints())
                 .toList();
-        if (hints.stream().allMatch(settings -> settings.window().isZero())
-                || parts.settling.faultFreeSince().isEmpty()) {
-            var reason = parts.settling.faultFreeSince().isEmpty()
-                    ? SettlingPhase.FAULT_AT_END
-                    : "hinted handoff is disabled";
+        boolean hasActiveFault = parts.settling.faultFreeSince().isEmpty();
+        if (hasActiveFault
+                || hints.stream().allMatch(settings -> settings.window().isZero())) {
+            var reason = hasActiveFault ? SettlingPhase.FAULT_AT_END : "hinted handoff is disabled";
             invariants.skip(Check.WRITES_REACH_REPLICAS, reason);
-            if (stopped.clients().workload().mix().batches() > 0) {
+            if (workloadChecks.clients().workload().mix().batches() > 0) {
                 invariants.skip(Check.BATCHES_ARE_ATOMIC, reason);
             }
             return true;
         }
 
-        // The pause between two hints is longer in proportion to a lower throttle.
-        long slowdown = hints.stream()
-                .filter(settings -> settings.bytesPerSecond() > 0)
-                .mapToLong(settings -> HintSettings.defaults().bytesPerSecond() / settings.bytesPerSecond())
-                .max()
-                .orElse(1);
-        var began = ring.now();
-        var timeout = HINTS_MAX.multipliedBy(Math.max(1, slowdown));
-        var replicas = replicasOf(stopped);
-        while (!(RingInvariants.holds(replicas.missed()) && RingInvariants.holds(replicas.torn()))
-                && limits.keepsWaiting(began, timeout)) {
+        var start = ring.now();
+        var timeout = hintTimeout(hints);
+        var replicas = replicasOf(workloadChecks);
+        while (!areUpToDate(replicas) && limits.keepsWaiting(start, timeout)) {
             // Each test reads all replicas, so the interval grows: a lost write is awaited for the whole time.
-            var backoff = ring.now().minus(began).dividedBy(10);
+            var backoff = ring.now().minus(start).dividedBy(10);
             limits.runFor(backoff.compareTo(HINTS_STEP) > 0 ? backoff : HINTS_STEP);
-            replicas = replicasOf(stopped);
+            replicas = replicasOf(workloadChecks);
         }
         if (parts.progress.isStopped()) {
             return false; // hints may still be on their way
@@ -146,6 +143,20 @@ final class WorkloadPhase {
         invariants.report(Check.WRITES_REACH_REPLICAS, replicas.missed());
         invariants.report(Check.BATCHES_ARE_ATOMIC, replicas.torn());
         return true;
+    }
+
+    /** The pause between two hints is longer in proportion to a lower throttle, so the slowest node sets the timeout. */
+    private static Duration hintTimeout(List<HintSettings> hints) {
+        long slowdown = hints.stream()
+                .filter(settings -> settings.bytesPerSecond() > 0)
+                .mapToLong(settings -> HintSettings.defaults().bytesPerSecond() / settings.bytesPerSecond())
+                .max()
+                .orElse(1);
+        return HINTS_MAX.multipliedBy(Math.max(1, slowdown));
+    }
+
+    private static boolean areUpToDate(ReplicaData replicas) {
+        return RingInvariants.holds(replicas.missed()) && RingInvariants.holds(replicas.torn());
     }
 
     private boolean hasCoordinator() {

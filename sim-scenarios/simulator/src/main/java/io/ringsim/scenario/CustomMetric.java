@@ -39,7 +39,7 @@ public record CustomMetric(ConfiguredPlugin<MetricPlugin> plugin, Duration every
                 }
             });
         }
-        symbols.metrics(tableOf(entries));
+        symbols.setMetrics(tableOf(entries));
         return entries;
     }
 

@@ -44,7 +44,6 @@ public record Model(
         Disk disk,
         ServiceCosts costs,
         Duration gcGrace,
-
         ModelPlugins plugins,
         List<ModelOverride> overrides,
         SchedulingPolicy scheduling,
@@ -83,10 +82,10 @@ public record Model(
 
     /** Returns a copy in which the clients send every request. */
     public Model withoutSampling() {
-        var others = EnumSet.allOf(Shortcut.class);
-        others.retainAll(shortcuts);
-        others.remove(Shortcut.SAMPLE_REQUESTS);
-        return withShortcuts(others);
+        var keptShortcuts = EnumSet.allOf(Shortcut.class);
+        keptShortcuts.retainAll(shortcuts);
+        keptShortcuts.remove(Shortcut.SAMPLE_REQUESTS);
+        return withShortcuts(keptShortcuts);
     }
 
     public Duration ringDelay() {
@@ -100,7 +99,7 @@ public record Model(
 
     /** Returns the model with the overrides that apply to a node. A node without a location has none. */
     public Model of(NodeId node, @Nullable Location location) {
-        return overridden(override -> location != null && override.matches(node, location));
+        return applyOverrides(override -> location != null && override.matches(node, location));
     }
 
     /**
@@ -110,14 +109,16 @@ public record Model(
     public Network links(String from, String to) {
         var latency = from.equals(to) ? network.latency() : network.interDcLatency();
         return withNetwork(new Network(latency, latency, Rate.UNLIMITED, network.loss()))
-                .overridden(override -> override.connects(from, to))
+                .applyOverrides(override -> override.connects(from, to))
                 .network();
     }
 
-    private Model overridden(Predicate<ModelOverride> applies) {
+    private Model applyOverrides(Predicate<ModelOverride> applies) {
         var model = this;
         for (var override : overrides) {
-            model = applies.test(override) ? override.change().apply(model) : model;
+            if (applies.test(override)) {
+                model = override.change().apply(model);
+            }
         }
         return model;
     }

@@ -21,7 +21,7 @@ public record ModelOverride(List<String> targets, boolean isLink, UnaryOperator<
 
     boolean matches(NodeId node, Location location) {
         var names = List.of(
-                node.value(), location.datacenter(), location.rack(), ScenarioSymbols.qualified(location), "all");
+                node.value(), location.datacenter(), location.rack(), TargetResolver.qualifiedName(location), "all");
         return !isLink && !Collections.disjoint(targets, names);
     }
 

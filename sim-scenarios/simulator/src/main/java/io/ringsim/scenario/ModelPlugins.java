@@ -41,15 +41,12 @@ public record ModelPlugins(
 
     /** Returns a copy that allocates tokens like a cassandra.yaml with these keys: the keyspace takes precedence, and without either, tokens are random. */
     public ModelPlugins allocatingFor(OptionalInt replicas, Optional<String> keyspace) {
-        return new ModelPlugins(
-                failureDetector,
-                replicas.isPresent() || keyspace.isPresent()
-                        ? Optional.empty()
-                        : Optional.of(TokenAllocation.KIND.configure(
-                                TokenAllocation.RANDOM.name(), new TreeMap<>(), Units::time)),
-                streamSources,
-                keyspace.isPresent() ? OptionalInt.empty() : replicas,
-                keyspace);
+        Optional<ConfiguredPlugin<TokenAllocator>> allocator = replicas.isPresent() || keyspace.isPresent()
+                ? Optional.empty()
+                : Optional.of(
+                        TokenAllocation.KIND.configure(TokenAllocation.RANDOM.name(), new TreeMap<>(), Units::time));
+        var effectiveReplicas = keyspace.isPresent() ? OptionalInt.empty() : replicas;
+        return new ModelPlugins(failureDetector, allocator, streamSources, effectiveReplicas, keyspace);
     }
 
     /** Returns whether Cassandra's allocator chooses the tokens, which then depend on the ring at the time of the join. */

@@ -80,8 +80,8 @@ public interface Observations {
     /** Returns the result of every check that has reported so far, keyed by its title. */
     Map<String, CheckResult> checks();
 
-    /** For a condition: returns whether no bytes are missing, and otherwise has the node report when that many have streamed. */
-    boolean reportAfter(NodeId node, double missing);
+    /** Returns true if no bytes are missing. Otherwise asks the node to report once it has streamed that many more. */
+    boolean reportAfter(NodeId node, double missingBytes);
 
     /** For a condition: returns the states of the running nodes, after they have processed the messages that have arrived. */
     List<Node.State> nodeStates();

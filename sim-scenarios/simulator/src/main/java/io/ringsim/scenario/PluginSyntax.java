@@ -22,13 +22,11 @@ public final class PluginSyntax {
 
     /** Returns the keys of a selection in either form. */
     static Keys keys(Yaml value, String path, Problems problems) {
-        return new Keys(
-                value instanceof Yaml.Mapping mapping
-                        ? mapping
-                        : new Yaml.Mapping(
-                                value.place(), Collections.singletonMap("name", new Yaml.Entry(value.place(), value))),
-                path,
-                problems);
+        if (value instanceof Yaml.Mapping mapping) {
+            return new Keys(mapping, path, problems);
+        }
+        var nameOnly = Collections.singletonMap("name", new Yaml.Entry(value.place(), value));
+        return new Keys(new Yaml.Mapping(value.place(), nameOnly), path, problems);
     }
 
     /** Reads the selection under a key. Returns empty if the key is absent or invalid, or has a reserved name. */
@@ -50,6 +48,7 @@ public final class PluginSyntax {
             keys.finish();
             return Optional.empty();
         }
+
         boolean isUnknown = name.isPresent() && !kind.names().contains(name.get());
         var options = new TreeMap<String, String>();
         keys.forEach((key, value) -> {
@@ -62,6 +61,7 @@ public final class PluginSyntax {
             keys.error(nameKey, kind.title() + " '" + name.get() + "' is not known" + guess.orElse(""), kind.remedy());
             return Optional.empty();
         }
+
         try {
             return name.map(pluginName -> kind.configure(pluginName, options, Units::time));
         } catch (InvalidPluginOptionsException invalid) {

@@ -88,10 +88,10 @@ public record Scenario(
     /** Returns the scenario with a single profile: the one whose index is the seed modulo the number of profiles. */
     public Scenario withProfileFor(long runSeed) {
         int index = Math.floorMod(runSeed, alternatives.size() + 1);
-        return index == 0 ? withAlternatives(List.of()) : only(alternatives.get(index - 1));
+        return index == 0 ? withAlternatives(List.of()) : withAlternative(alternatives.get(index - 1));
     }
 
-    private Scenario only(Alternative chosen) {
+    private Scenario withAlternative(Alternative chosen) {
         return withProfile(chosen.profile()).withMembership(chosen.membership()).withModel(chosen.model());
     }
 
@@ -174,12 +174,9 @@ public record Scenario(
      * @throws BadInputException if the scenario only describes a ring
      */
     public Scenario requireActivity(String file) {
-        if (!ring.hosting().isFounding()
-                && timeline.isEmpty()
-                && workloads.isEmpty()
-                && operations.isEmpty()
-                && faults.isEmpty()
-                && expect.isEmpty()) {
+        boolean hasSteps = !timeline.isEmpty() || operations.isPresent() || faults.isPresent();
+        boolean hasActivity = hasSteps || !workloads.isEmpty() || ring.hosting().isFounding();
+        if (!hasActivity && expect.isEmpty()) {
             throw BadInputException.in(
                     file,
                     "the scenario has no timeline, workload, faults or expectations, so there is nothing to run",
@@ -201,13 +198,13 @@ public record Scenario(
     public List<NodeId> nodes() {
         var nodes = new ArrayList<NodeId>();
         ring.nodes().forEach(node -> nodes.add(node.node()));
-        timeline.forEach(step -> {
+        for (var step : timeline) {
             if (step.action() instanceof OperatorAction.Bootstrap joining) {
                 nodes.add(joining.node());
             } else if (step.action() instanceof OperatorAction.Replace replacing && !replacing.isSameNode()) {
                 nodes.add(replacing.node());
             }
-        });
+        }
         return nodes.stream().distinct().toList();
     }
 
@@ -226,28 +223,16 @@ public record Scenario(
 
     /** Returns the nodes that are down at time zero, such as the dead nodes of an imported ring. */
     public SortedSet<NodeId> initiallyDown() {
-        var first =
-                timed().stream().filter(step -> startsBy(step, Duration.ZERO)).toList();
-        return downAfter(first, Duration.ZERO);
-    }
-
-    private List<Step> timed() {
-        return new StepOrder(timeline).withKnownTimes();
-    }
-
-    private static boolean startsBy(Step step, Duration time) {
-        return step.start() instanceof Step.At at && at.time().compareTo(time) <= 0;
-    }
-
-    private static SortedSet<NodeId> downAfter(List<Step> steps, Duration time) {
         var down = new TreeSet<NodeId>();
-        for (var step : steps) {
+        for (var step : new StepOrder(timeline).withKnownTimes()) {
+            if (!(step.start() instanceof Step.At at) || at.time().compareTo(Duration.ZERO) > 0) {
+                continue;
+            }
             if (step.action() instanceof Fault fault) {
-                boolean isBack = fault.restartAfter()
-                        .filter(after -> !(step.start() instanceof Step.At at)
-                                || at.time().plus(after).compareTo(time) <= 0)
+                boolean restartsAtOnce = fault.restartAfter()
+                        .filter(downtime -> at.time().plus(downtime).compareTo(Duration.ZERO) <= 0)
                         .isPresent();
-                if (!isBack) {
+                if (!restartsAtOnce) {
                     down.addAll(fault.crashed());
                 }
                 fault.restarted().forEach(down::remove);

@@ -5,7 +5,6 @@ import io.ringsim.host.setting.Profile;
 import io.ringsim.input.MalformedTextException;
 import io.ringsim.input.Problems;
 import io.ringsim.input.SourceSpan;
-import io.ringsim.input.Suggestion;
 import io.ringsim.metric.MetricTable;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
@@ -23,44 +22,54 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The symbol table of the scenario parser: the nodes, tokens and keyspaces declared so far. Later references are
  * validated against it.
+ *
+ * <p>The reader of each section of a file records its result here, for the readers of the later sections. Until then, a
+ * section has its default value. Not thread-safe.
  */
 public final class ScenarioSymbols {
-    private record Owner(NodeId node, SourceSpan place) {}
+    private record TokenOwner(NodeId node, SourceSpan place) {}
 
     private final Problems problems;
-    private Map<TableId, TableTraffic> traffic = Collections.emptyMap();
-    private final Map<NodeId, SourceSpan> nodes = new LinkedHashMap<>();
-    private final Map<Token, Owner> tokens = new HashMap<>();
-    private final List<String> checks = new ArrayList<>(Check.titles());
+    private final List<Runnable> deferredChecks = new ArrayList<>();
+
+    /** The names that occur in steps with errors. */
+    private final Set<String> namesInInvalidSteps = new HashSet<>();
+
+    // The ring and its nodes.
     private RingSpec ring = new RingSpec(Partitioner.MURMUR3, List.of());
+    private MembershipKind membership = MembershipKind.CLUSTER;
+    private final Map<NodeId, SourceSpan> nodes = new LinkedHashMap<>();
+    private final Map<NodeId, Location> joiners = new LinkedHashMap<>();
+    private final Map<Token, TokenOwner> tokenOwners = new HashMap<>();
+
+    // The schema.
+    private List<String> keyspaceNames = List.of();
+    private List<String> systemKeyspaces = List.of();
     private List<TableId> rowTables = List.of();
     private List<TableId> sizedTables = List.of();
-    private MembershipKind membership = MembershipKind.CLUSTER;
-    private List<String> keyspaces = List.of();
-    private List<String> systemKeyspaces = List.of();
-    private final Map<NodeId, Location> joiners = new LinkedHashMap<>();
-    private final Set<String> inInvalidSteps = new HashSet<>();
-    private MetricTable metrics = MetricTable.BUILT_IN;
-    private boolean hasClients;
-    private Optional<Model> disks = Optional.empty();
-    private List<Workload> workloads = List.of();
-    private List<String> drawn = List.of();
+    private Map<TableId, TableTraffic> traffic = Collections.emptyMap();
+
+    // The other sections.
+    private List<String> drawnKeys = List.of();
     private @Nullable Model model;
+    private @Nullable Model diskModel;
+    private boolean hasClients;
+    private List<Workload> workloads = List.of();
+    private MetricTable metrics = MetricTable.BUILT_IN;
+    private final List<String> checks = new ArrayList<>(Check.titles());
     private List<Step> timeline = List.of();
-    private final List<Runnable> laterChecks = new ArrayList<>();
 
     public ScenarioSymbols(Problems problems) {
         this.problems = problems;
@@ -71,20 +80,20 @@ public final class ScenarioSymbols {
     }
 
     public void drawn(List<String> keys) {
-        drawn = List.copyOf(keys);
+        drawnKeys = List.copyOf(keys);
     }
 
     /** Returns whether the seed chooses the value of a key, so that a placeholder will do. */
     public boolean isDrawn(String key) {
-        return drawn.contains(key);
+        return drawnKeys.contains(key);
     }
 
     public RingSpec ring() {
         return ring;
     }
 
-    public void ring(RingSpec newRing) {
-        ring = newRing;
+    public void setRing(RingSpec ring) {
+        this.ring = ring;
     }
 
     /** Returns the model, which is read before the timeline. */
@@ -92,8 +101,8 @@ public final class ScenarioSymbols {
         return Objects.requireNonNull(model);
     }
 
-    public void model(Model read) {
-        model = read;
+    public void setModel(Model model) {
+        this.model = model;
     }
 
     /** Returns the steps, which are read before the expectations. */
@@ -101,18 +110,18 @@ public final class ScenarioSymbols {
         return timeline;
     }
 
-    public void timeline(List<Step> steps) {
+    public void setTimeline(List<Step> steps) {
         timeline = List.copyOf(steps);
     }
 
     /** Defers a check of a reference to a node, because a later step may declare that node. */
     public void checkLater(Runnable check) {
-        laterChecks.add(check);
+        deferredChecks.add(check);
     }
 
     /** Runs the deferred checks, once all nodes are declared. */
     public void finish() {
-        laterChecks.forEach(Runnable::run);
+        deferredChecks.forEach(Runnable::run);
     }
 
     public void keyspaces(List<KeyspaceSpec> specs, Profile profile) {
@@ -120,7 +129,7 @@ public final class ScenarioSymbols {
         systemKeyspaces = profile.operations().rules().systemKeyspaces().stream()
                 .map(Keyspace::name)
                 .toList();
-        keyspaces = specs.stream().map(KeyspaceSpec::name).toList();
+        keyspaceNames = specs.stream().map(KeyspaceSpec::name).toList();
         sizedTables = specs.stream()
                 .flatMap(spec -> spec.tables().stream().map(table -> new TableId(spec.name(), table.name())))
                 .toList();
@@ -129,8 +138,8 @@ public final class ScenarioSymbols {
                 .toList();
     }
 
-    public void membership(MembershipKind read) {
-        membership = read;
+    public void setMembership(MembershipKind membership) {
+        this.membership = membership;
     }
 
     public MembershipKind membership() {
@@ -168,9 +177,9 @@ public final class ScenarioSymbols {
     }
 
     /** Records that the scenario has clients. The list is empty if the workloads are invalid. */
-    public void clients(List<Workload> valid) {
+    public void clients(List<Workload> validWorkloads) {
         hasClients = true;
-        workloads = List.copyOf(valid);
+        workloads = List.copyOf(validWorkloads);
     }
 
     public List<Workload> workloads() {
@@ -186,7 +195,7 @@ public final class ScenarioSymbols {
         return metrics;
     }
 
-    void metrics(MetricTable table) {
+    void setMetrics(MetricTable table) {
         metrics = table;
     }
 
@@ -216,16 +225,16 @@ public final class ScenarioSymbols {
     }
 
     public boolean isKeyspace(String name) {
-        return keyspaces.contains(name);
+        return keyspaceNames.contains(name);
     }
 
     public List<String> keyspaceNames() {
-        return keyspaces;
+        return keyspaceNames;
     }
 
     /** Returns the declared keyspaces, followed by the profile's other system keyspaces. */
     public List<String> alterableKeyspaces() {
-        return Stream.concat(keyspaces.stream(), systemKeyspaces.stream())
+        return Stream.concat(keyspaceNames.stream(), systemKeyspaces.stream())
                 .distinct()
                 .toList();
     }
@@ -236,11 +245,12 @@ public final class ScenarioSymbols {
 
     /** Declares a node. Reports an error and returns false if the name is already in use. */
     public boolean addNode(NodeId node, SourceSpan place) {
-        SourceSpan before = nodes.putIfAbsent(node, place);
-        if (before != null) {
-            problems.error(place, node + " is already defined in " + before.describe(), "give each node a unique name");
+        SourceSpan firstPlace = nodes.putIfAbsent(node, place);
+        if (firstPlace != null) {
+            problems.error(
+                    place, node + " is already defined in " + firstPlace.describe(), "give each node a unique name");
         }
-        return before == null;
+        return firstPlace == null;
     }
 
     /** Returns the position at which each node is declared. */
@@ -251,30 +261,18 @@ public final class ScenarioSymbols {
     /** Records the names in a step that has an error, so that references to them cause no further errors. */
     public void invalidStep(Keys step) {
         Stream.of("name", "node", "do", "fault")
-                .forEach(key -> step.peekText(key).ifPresent(inInvalidSteps::add));
+                .forEach(key -> step.peekText(key).ifPresent(namesInInvalidSteps::add));
     }
 
     /** Returns whether a node, or the name or label of a step, may refer to a step that has an error. */
     public boolean isInInvalidStep(String name) {
-        return inInvalidSteps.contains(name) || inInvalidSteps.contains(name.substring(name.lastIndexOf(' ') + 1));
+        return namesInInvalidSteps.contains(name)
+                || namesInInvalidSteps.contains(name.substring(name.lastIndexOf(' ') + 1));
     }
 
     /** Resolves a YAML value to a declared node, or reports an error and returns empty. */
     public Optional<NodeId> node(Yaml value, String key) {
-        return Keys.text(value, key, problems).flatMap(name -> {
-            Optional<NodeId> node = nodes.keySet().stream()
-                    .filter(declared -> declared.value().equals(name))
-                    .findFirst();
-            if (node.isEmpty() && isGroup(name)) {
-                problems.error(
-                        value.place(),
-                        key + " takes one node, but " + name + " is a group of nodes",
-                        "use the name of a node");
-            } else if (node.isEmpty() && !isInInvalidStep(name)) {
-                problems.error(value.place(), "unknown node " + name, nodeRemedy(name));
-            }
-            return node;
-        });
+        return new TargetResolver(this).resolveNode(value, key);
     }
 
     /** Records the location of a node that is not an initial member. */
@@ -290,29 +288,19 @@ public final class ScenarioSymbols {
         return locations;
     }
 
-    /** Returns the racks that each group name stands for. A datacenter hides a rack of the same name. */
-    private Map<String, List<Location>> groups() {
-        var racks = Stream.concat(
-                        ring.datacenters().stream()
-                                .flatMap(dc -> dc.racks().stream().map(rack -> new Location(dc.name(), rack))),
-                        joiners.values().stream())
-                .distinct()
-                .toList();
-        var groups = new TreeMap<>(racks.stream().collect(Collectors.groupingBy(Location::rack)));
-        racks.forEach(rack -> groups.put(qualified(rack), List.of(rack)));
-        groups.putAll(racks.stream().collect(Collectors.groupingBy(Location::datacenter)));
-        groups.put("all", racks);
-        return groups;
-    }
-
-    static String qualified(Location rack) {
-        return rack.datacenter() + "/" + rack.rack();
+    /** Returns the racks of the initial ring, followed by those that joining nodes add. */
+    List<Location> racks() {
+        var racks = new LinkedHashSet<Location>();
+        for (var datacenter : ring.datacenters()) {
+            datacenter.racks().forEach(rack -> racks.add(new Location(datacenter.name(), rack)));
+        }
+        racks.addAll(joiners.values());
+        return List.copyOf(racks);
     }
 
     /** Returns whether the name is {@code all}, a datacenter or a rack, and not also the name of a node. */
     public boolean isGroup(String name) {
-        return groups().containsKey(name)
-                && nodes.keySet().stream().noneMatch(node -> node.value().equals(name));
+        return new TargetResolver(this).isGroup(name);
     }
 
     /**
@@ -320,58 +308,12 @@ public final class ScenarioSymbols {
      * and returns empty if a target matches no node, or if two targets overlap.
      */
     public Optional<List<NodeId>> targets(Yaml value, String key) {
-        if (value instanceof Yaml.Sequence list && list.items().isEmpty()) {
-            problems.error(value.place(), "the node list is empty", "use " + key + ": n3, or " + key + ": [n3, n4]");
-        }
-        var selected = new ArrayList<NodeId>();
-        boolean isValid = true;
-        for (var item : Keys.items(value, key, problems)) {
-            var matched = target(item, key);
-            var twice = matched.stream().filter(selected::contains).findFirst();
-            twice.ifPresent(node -> problems.error(item.place(), node + " is listed twice", "list each node once"));
-            isValid &= !matched.isEmpty() && twice.isEmpty();
-            selected.addAll(matched);
-        }
-        return isValid && !selected.isEmpty() ? Optional.of(List.copyOf(selected)) : Optional.empty();
+        return new TargetResolver(this).resolveAll(value, key);
     }
 
     /** Resolves a single target. Reports an error if the result is empty. */
     public List<NodeId> target(Yaml value, String key) {
-        if (!(value instanceof Yaml.Scalar name) || !isGroup(name.text())) {
-            return node(value, key).stream().toList();
-        }
-        var racks = groups().getOrDefault(name.text(), List.of());
-        if (!name.text().equals("all")
-                && racks.stream().map(Location::datacenter).distinct().count() > 1) {
-            problems.error(
-                    value.place(),
-                    "several datacenters have a rack " + name.text(),
-                    racks.stream().map(ScenarioSymbols::qualified).collect(Collectors.joining(" or ", "use ", "")));
-            return List.of();
-        }
-        var matched = locations().entrySet().stream()
-                .filter(node -> racks.contains(node.getValue()))
-                .map(Map.Entry::getKey)
-                .toList();
-        if (matched.isEmpty()) {
-            problems.error(value.place(), name.text() + " has no nodes", "add nodes to it, or choose another target");
-        }
-        return matched;
-    }
-
-    String nodeRemedy(String name) {
-        var groups = groups().keySet();
-        var stem = name.replaceAll("[0-9]", "");
-        if (name.contains("/")
-                || groups.stream()
-                        .anyMatch(group -> group.replaceAll("[0-9]", "").equalsIgnoreCase(stem))) {
-            return "use a node, or one of " + String.join(", ", groups);
-        }
-        var names = new ArrayList<String>();
-        nodes.keySet().forEach(node -> names.add(node.value()));
-        return names.size() <= 12 || Suggestion.closest(name, names).isPresent()
-                ? Suggestion.remedy(name, names)
-                : "the scenario has " + names.size() + " nodes, " + names.get(0) + " to " + names.get(names.size() - 1);
+        return new TargetResolver(this).resolve(value, key);
     }
 
     /**
@@ -379,21 +321,22 @@ public final class ScenarioSymbols {
      * assigned.
      */
     public Optional<Token> token(Yaml value, NodeId node, Partitioner partitioner) {
-        return Keys.read(value, "token", partitioner::parse, problems).flatMap(token -> {
-            Owner before = tokens.putIfAbsent(token, new Owner(node, value.place()));
-            if (before == null) {
-                return Optional.of(token);
-            }
-            problems.error(
-                    value.place(),
-                    "token " + token + " is already assigned to "
-                            + (before.node().equals(node)
-                                    ? "this node"
-                                    : before.node().value()) + ", in "
-                            + before.place().describe(),
-                    "each token belongs to one node");
-            return Optional.empty();
-        });
+        Optional<Token> token = Keys.read(value, "token", partitioner::parse, problems);
+        if (token.isEmpty()) {
+            return token;
+        }
+        TokenOwner owner = tokenOwners.putIfAbsent(token.get(), new TokenOwner(node, value.place()));
+        if (owner == null) {
+            return token;
+        }
+
+        var ownerName = owner.node().equals(node) ? "this node" : owner.node().value();
+        problems.error(
+                value.place(),
+                "token " + token.get() + " is already assigned to " + ownerName + ", in "
+                        + owner.place().describe(),
+                "each token belongs to one node");
+        return Optional.empty();
     }
 
     public boolean hasBackgroundTraffic() {
@@ -407,10 +350,10 @@ public final class ScenarioSymbols {
 
     /** Records a model that has only the disk capacities that the scenario gives. */
     public void setDisks(Model model) {
-        disks = Optional.of(model);
+        diskModel = model;
     }
 
     public boolean hasDiskCapacity(NodeId node, Location location) {
-        return disks.isPresent() && disks.get().of(node, location).disk().capacityOf(node) != Model.Disk.UNKNOWN;
+        return diskModel != null && diskModel.of(node, location).disk().capacityOf(node) != Model.Disk.UNKNOWN;
     }
 }

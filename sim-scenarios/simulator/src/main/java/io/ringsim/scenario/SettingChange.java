@@ -52,13 +52,9 @@ public record SettingChange(List<NodeId> nodes, SortedMap<String, String> values
     /** Writes the YAML keys of this step, except {@code do:}. */
     public void write(InlineYaml step) {
         if (!nodes.isEmpty()) {
-            step.put(
-                    "node",
-                    YamlText.list(
-                            2,
-                            nodes.stream()
-                                    .map(node -> YamlText.quoted(node.value()))
-                                    .toList()));
+            var names =
+                    nodes.stream().map(node -> YamlText.quoted(node.value())).toList();
+            step.put("node", YamlText.list(2, names));
         }
         values.forEach(step::put);
     }

@@ -22,42 +22,52 @@ public final class StepOrder {
     }
 
     private final List<Step> steps;
-    private final Map<String, Range> named = new TreeMap<>();
-    private final Map<Integer, Duration> earliest = new LinkedHashMap<>();
+    private final Map<String, Range> partsByName = new TreeMap<>();
+    private final Map<Integer, Duration> earliestStarts = new LinkedHashMap<>();
 
     public StepOrder(List<Step> steps) {
         this.steps = List.copyOf(steps);
         for (int i = 0; i < steps.size(); i++) {
             var singleStep = new Range(i, i + 1);
-            steps.get(i)
-                    .name()
-                    .ifPresent(name -> named.merge(
-                            name,
-                            singleStep,
-                            (first, next) -> first.to() == next.from() ? new Range(first.from(), next.to()) : first));
+            steps.get(i).name().ifPresent(name -> partsByName.merge(name, singleStep, StepOrder::extendIfAdjacent));
         }
-        var resolved = new BitSet();
-        int before;
+        resolveEarliestStarts();
+    }
+
+    private static Range extendIfAdjacent(Range first, Range next) {
+        return first.to() == next.from() ? new Range(first.from(), next.to()) : first;
+    }
+
+    /** A step may refer to a later one, so the passes repeat until one resolves no further step. */
+    private void resolveEarliestStarts() {
+        var resolvedSteps = new BitSet();
+        int resolvedCount;
         do {
-            before = earliest.size();
-            for (int i = resolved.nextClearBit(0); i < steps.size(); i = resolved.nextClearBit(i + 1)) {
-                var start = steps.get(i).start();
-                var awaited = awaitedBy(i).filter(range -> range.isIn(resolved));
-                if (!(start instanceof Step.Relative relative)) {
-                    earliest.put(i, start.earliest());
-                } else if (awaited.isPresent()) {
-                    earliest.put(
-                            i,
-                            earliestStart(awaited.get().to() - 1).orElseThrow().plus(relative.delay()));
+            resolvedCount = earliestStarts.size();
+            for (int i = resolvedSteps.nextClearBit(0); i < steps.size(); i = resolvedSteps.nextClearBit(i + 1)) {
+                var start = resolveStart(i, resolvedSteps);
+                if (start.isPresent()) {
+                    earliestStarts.put(i, start.get());
+                    resolvedSteps.set(i);
                 }
-                resolved.set(i, earliest.containsKey(i));
             }
-        } while (earliest.size() > before);
+        } while (earliestStarts.size() > resolvedCount);
+    }
+
+    /** Returns the earliest start of a step, or empty if it awaits a step that is not resolved yet. */
+    private Optional<Duration> resolveStart(int index, BitSet resolvedSteps) {
+        var start = steps.get(index).start();
+        if (!(start instanceof Step.Relative relative)) {
+            return Optional.of(start.earliest());
+        }
+        return awaitedBy(index)
+                .filter(range -> range.isIn(resolvedSteps))
+                .map(range -> earliestStart(range.to() - 1).orElseThrow().plus(relative.delay()));
     }
 
     /** Returns all parts of the step to which the entry belongs. */
     public Range partsOf(int index) {
-        return steps.get(index).name().map(named::get).orElse(new Range(index, index + 1));
+        return steps.get(index).name().map(partsByName::get).orElse(new Range(index, index + 1));
     }
 
     /**
@@ -72,7 +82,7 @@ public final class StepOrder {
         if (isPrevious && index == 0) {
             return Optional.empty();
         }
-        var other = isPrevious ? partsOf(index - 1) : named.get(relative.step());
+        var other = isPrevious ? partsOf(index - 1) : partsByName.get(relative.step());
         if (other == null) {
             return Optional.empty();
         }
@@ -86,7 +96,7 @@ public final class StepOrder {
 
     /** Returns a time before which the step cannot start, or empty if it depends on a cycle or an unknown step. */
     public Optional<Duration> earliestStart(int index) {
-        return Optional.ofNullable(earliest.get(index));
+        return Optional.ofNullable(earliestStarts.get(index));
     }
 
     /** Returns the steps, with a fixed time for each that starts with a step that has a fixed time. */
@@ -110,11 +120,12 @@ public final class StepOrder {
                 .toList();
     }
 
+    /** Follows the references of a step through the omitted steps, and returns the first trigger that remains valid. */
     private Step.Start inheritedStart(int index, SortedSet<Integer> kept) {
         var parts = partsOf(index);
         boolean isFirstPart = kept.subSet(Math.min(parts.from(), index), index).isEmpty();
         int source = isFirstPart ? parts.from() : index;
-        while (earliest.containsKey(source) && steps.get(source).start() instanceof Step.Relative relative) {
+        while (earliestStarts.containsKey(source) && steps.get(source).start() instanceof Step.Relative relative) {
             var awaited = awaitedBy(source).orElseThrow();
             var whole = isFirstPart || !relative.step().equals(Step.PREVIOUS) ? partsOf(awaited.from()) : awaited;
             if (!kept.subSet(whole.from(), whole.to()).isEmpty()) {

@@ -17,10 +17,10 @@ import java.util.random.RandomGenerator;
 
 /** Computes evenly spaced tokens, as operators did before vnodes existed. */
 public final class EvenTokens {
-    private static final BigInteger OFFSET = BigInteger.valueOf(100);
+    private static final BigInteger DATACENTER_OFFSET = BigInteger.valueOf(100);
 
     /** A token of a node, at a fraction of the ring. */
-    private record Slot(NodeId node, double at) {}
+    private record Slot(NodeId node, double position) {}
 
     private EvenTokens() {}
 
@@ -32,20 +32,20 @@ public final class EvenTokens {
      */
     public static Optional<List<Token>> of(Partitioner partitioner, int count, int datacenter) {
         BigInteger first;
-        BigInteger whole;
+        BigInteger ringSize;
         if (partitioner == Partitioner.MURMUR3) {
             first = BigInteger.valueOf(Long.MIN_VALUE).add(BigInteger.ONE);
-            whole = BigInteger.ONE.shiftLeft(64);
+            ringSize = BigInteger.ONE.shiftLeft(64);
         } else if (partitioner == Partitioner.RANDOM) {
             first = BigInteger.ZERO;
-            whole = BigInteger.ONE.shiftLeft(127);
+            ringSize = BigInteger.ONE.shiftLeft(127);
         } else {
             return Optional.empty();
         }
-        BigInteger start = first.add(OFFSET.multiply(BigInteger.valueOf(datacenter)));
+        BigInteger start = first.add(DATACENTER_OFFSET.multiply(BigInteger.valueOf(datacenter)));
         var tokens = new ArrayList<Token>();
         for (int i = 0; i < count; i++) {
-            BigInteger step = whole.multiply(BigInteger.valueOf(i)).divide(BigInteger.valueOf(count));
+            BigInteger step = ringSize.multiply(BigInteger.valueOf(i)).divide(BigInteger.valueOf(count));
             tokens.add(partitioner.parse(start.add(step).toString()));
         }
         return Optional.of(tokens);
@@ -63,20 +63,23 @@ public final class EvenTokens {
                 rack.add(new Slot(member.node(), (i + random.nextDouble()) / member.count()));
             }
         }
+
         var slots = new ArrayList<Slot>();
         double offset = 0;
         for (var rack : racks.values()) {
-            rack.sort(Comparator.comparingDouble(Slot::at));
+            rack.sort(Comparator.comparingDouble(Slot::position));
             for (int i = 0; i < rack.size(); i++) {
                 slots.add(new Slot(rack.get(i).node(), (i + offset) / rack.size()));
             }
             offset += 1.0 / racks.size();
         }
-        slots.sort(Comparator.comparingDouble(Slot::at));
+        slots.sort(Comparator.comparingDouble(Slot::position));
+
         var tokens = of(partitioner, slots.size(), 0).orElseThrow().iterator();
         var byNode = new HashMap<NodeId, List<Token>>();
-        slots.forEach(slot ->
-                byNode.computeIfAbsent(slot.node(), any -> new ArrayList<>()).add(tokens.next()));
+        for (var slot : slots) {
+            byNode.computeIfAbsent(slot.node(), any -> new ArrayList<>()).add(tokens.next());
+        }
         return byNode;
     }
 }

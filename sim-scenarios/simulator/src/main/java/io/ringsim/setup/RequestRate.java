@@ -29,14 +29,14 @@ public record RequestRate(List<Stage> stages) {
      */
     public RequestRate {
         stages = List.copyOf(stages);
-        if (stages.isEmpty()
-                || stages.stream()
-                        .anyMatch(stage -> stage.from < 0
-                                || stage.to < 0
-                                || !Double.isFinite(stage.from + stage.to)
-                                || stage.length.isNegative())) {
+        if (stages.isEmpty() || !stages.stream().allMatch(RequestRate::isValid)) {
             throw new IllegalArgumentException("invalid request rate: " + stages);
         }
+    }
+
+    private static boolean isValid(Stage stage) {
+        boolean hasValidRates = stage.from >= 0 && stage.to >= 0 && Double.isFinite(stage.from + stage.to);
+        return hasValidRates && !stage.length.isNegative();
     }
 
     /**
@@ -66,12 +66,12 @@ public record RequestRate(List<Stage> stages) {
     /** {@return the requests per second at a time since the start of the first stage} */
     @API(status = API.Status.INTERNAL)
     public double at(Duration time) {
-        long left = time.toNanos();
+        long remainingNanos = time.toNanos();
         for (var stage : stages) {
-            if (left < stage.length.toNanos()) {
-                return stage.from + (stage.to - stage.from) * left / stage.length.toNanos();
+            if (remainingNanos < stage.length.toNanos()) {
+                return stage.from + (stage.to - stage.from) * remainingNanos / stage.length.toNanos();
             }
-            left -= stage.length.toNanos();
+            remainingNanos -= stage.length.toNanos();
         }
         return stages.get(stages.size() - 1).to;
     }
@@ -121,7 +121,7 @@ public record RequestRate(List<Stage> stages) {
     @API(status = API.Status.INTERNAL)
     public Optional<Duration> advance(Duration since, double nanosAtPeak) {
         double peak = peak();
-        double left = nanosAtPeak;
+        double remainingNanos = nanosAtPeak;
         var time = since;
         var end = Duration.ZERO;
         for (var stage : stages) {
@@ -131,16 +131,16 @@ public record RequestRate(List<Stage> stages) {
                 double last = stage.to / peak;
                 double span = (double) end.minus(time).toNanos();
                 double area = (first + last) / 2 * span;
-                if (left < area) {
+                if (remainingNanos < area) {
                     // The rate is linear in time, so its square is linear in the number of requests.
-                    double reached = Math.sqrt(first * first + (last * last - first * first) * left / area);
-                    return Optional.of(time.plusNanos((long) (2 * left / (first + reached))));
+                    double finalRate = Math.sqrt(first * first + (last * last - first * first) * remainingNanos / area);
+                    return Optional.of(time.plusNanos((long) (2 * remainingNanos / (first + finalRate))));
                 }
-                left -= area;
+                remainingNanos -= area;
                 time = end;
             }
         }
         double last = at(end);
-        return last == 0 ? Optional.empty() : Optional.of(time.plusNanos((long) (left * (peak / last))));
+        return last == 0 ? Optional.empty() : Optional.of(time.plusNanos((long) (remainingNanos * (peak / last))));
     }
 }

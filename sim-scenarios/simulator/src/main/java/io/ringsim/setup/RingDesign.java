@@ -44,18 +44,19 @@ public record RingDesign(
         List<Keyspace> keyspaces,
         List<Table> tables,
         List<RowTable> rowTables) {
-    /**
-     * The estimated on-disk bytes per row in addition to its value. {@code COMPRESSED} is the estimated compression
-     * ratio of the value.
-     */
+    /** The estimated on-disk bytes per row in addition to its value. */
     private static final int ROW_OVERHEAD = 60;
 
-    private static final double COMPRESSED = 0.6;
+    /** The estimated on-disk size of a row's value, as a fraction of its length. */
+    private static final double COMPRESSION_RATIO = 0.6;
 
     /** The number of initial members that are seeds. */
     public static final int SEEDS = 3;
 
+    /** The number of SSTables that {@link #sizes} assumes for a row table on each member. */
     private static final int ROW_SSTABLES = 3;
+
+    /** The number of parts into which a range is split, twice, to obtain a negligible sliver. */
     private static final int SLIVERS = 10_000;
 
     /** An initial member of the ring. Immutable. */
@@ -86,13 +87,13 @@ public record RingDesign(
             this(id, bytes, TableShape.DEFAULTS.withSstables(sstables), new TreeMap<>(), TableTraffic.NONE, false);
         }
 
-        InitialFiles filesOf(NodeId member) {
-            return files.getOrDefault(member, InitialFiles.UNKNOWN);
-        }
-
         /** Creates a table with an immutable copy of the sizes. */
         public Table {
             bytes = Collections.unmodifiableSortedMap(new TreeMap<>(bytes));
+        }
+
+        InitialFiles filesOf(NodeId member) {
+            return files.getOrDefault(member, InitialFiles.UNKNOWN);
         }
     }
 
@@ -199,7 +200,7 @@ public record RingDesign(
             var owned = ring.ownership(keyspace.replication());
             for (var table : rowTables) {
                 if (table.id().keyspace().equals(keyspace.name())) {
-                    double tableBytes = table.rows() * (table.rowBytes() * COMPRESSED + ROW_OVERHEAD);
+                    double tableBytes = table.rows() * (table.rowBytes() * COMPRESSION_RATIO + ROW_OVERHEAD);
                     var bytes = new TreeMap<NodeId, Long>();
                     owned.forEach((node, share) -> bytes.put(node, Math.round(tableBytes * share)));
                     sizes.add(new Table(table.id(), bytes, ROW_SSTABLES));
@@ -264,7 +265,7 @@ public record RingDesign(
         for (var member : members) {
             var node = member.node();
             var owned = new HashMap<String, Coverage>();
-            var ofNode = new TreeMap<TableId, SizedTable>();
+            var nodeTables = new TreeMap<TableId, SizedTable>();
             for (int i = 0; i < tables.size(); i++) {
                 var table = tables.get(i);
                 var ranges = owned.computeIfAbsent(
@@ -272,12 +273,12 @@ public record RingDesign(
                         keyspace -> Coverage.of(replicationOf(keyspace).rangesOf(ring, node)));
                 var data = SizedData.of(ranges, WriteTimes.PAST, table.bytes().getOrDefault(node, 0L));
                 var sstables = layouts.get(i).divide(data, node, variant);
-                ofNode.put(
+                nodeTables.put(
                         table.id(),
                         SizedTable.of(
                                 table.id(), table.needsCleanup() ? withForeignRows(sstables, ranges, ring) : sstables));
             }
-            stores.put(node, new SizedStore(ofNode));
+            stores.put(node, new SizedStore(nodeTables));
         }
         return stores;
     }

@@ -53,7 +53,29 @@ public record RingSettings(
      *     the cluster layer
      */
     public static RingSettings of(Profile profile) {
-        var gossip = switch (profile) {
+        var membership = profile.has(Improvement.CLUSTER_LAYER) ? MembershipKind.CLUSTER : MembershipKind.GOSSIP;
+        // The receiver of 0.6 stores the files that the sender has split (IncomingStreamReader#read).
+        var costs = profile == Profile.V0_6 ? ServiceCosts.DEFAULTS.withoutRewriting() : ServiceCosts.DEFAULTS;
+        return new RingSettings(
+                SchedulingPolicy.SEEDED,
+                tuningOf(profile),
+                membership,
+                ClusterSettings.defaults(List.of()),
+                gossipOf(profile),
+                storageOf(profile),
+                NetworkSettings.defaults(),
+                costs);
+    }
+
+    private static Tuning tuningOf(Profile profile) {
+        var engine = profile.withImprovements(EngineSettings.simulated())
+                .withStreamEntireSSTables(profile.streamsEntireSSTables());
+        var tuning = new Tuning(engine, profile.streaming(), profile.operations(), profile.requests());
+        return SettingTable.COMPACTION_THROUGHPUT.with(tuning, profile.compactionThroughput());
+    }
+
+    private static GossipSettings gossipOf(Profile profile) {
+        return switch (profile) {
             case V0_6 -> GossipSettings.profile06(List.of());
             case V2_1 -> GossipSettings.profile21(List.of());
             case V3_11 -> GossipSettings.ofRelease(profile + ".0", WireFormat.V2_1, 1, List.of());
@@ -61,26 +83,13 @@ public record RingSettings(
             case V5_0 -> GossipSettings.ofRelease(profile + ".0", WireFormat.V4_1, 10, List.of());
             case V4_1, RINGSIM -> GossipSettings.profile41(List.of());
         };
-        var disks = StorageSettings.defaults();
-        return new RingSettings(
-                SchedulingPolicy.SEEDED,
-                SettingTable.COMPACTION_THROUGHPUT.with(
-                        new Tuning(
-                                profile.withImprovements(EngineSettings.simulated())
-                                        .withStreamEntireSSTables(profile.streamsEntireSSTables()),
-                                profile.streaming(),
-                                profile.operations(),
-                                profile.requests()),
-                        profile.compactionThroughput()),
-                profile.has(Improvement.CLUSTER_LAYER) ? MembershipKind.CLUSTER : MembershipKind.GOSSIP,
-                ClusterSettings.defaults(List.of()),
-                gossip,
-                disks.withModel(disks.model().withEntireSSTables(profile.streamsEntireSSTables()))
-                        .withCleanupBytesPerSecond(profile.compactionThroughput())
-                        .withChecksStreamSpace(profile.isAtLeast(Profile.V5_0)),
-                NetworkSettings.defaults(),
-                // The receiver of 0.6 stores the files that the sender has split (IncomingStreamReader#read).
-                profile == Profile.V0_6 ? ServiceCosts.DEFAULTS.withoutRewriting() : ServiceCosts.DEFAULTS);
+    }
+
+    private static StorageSettings storageOf(Profile profile) {
+        var defaults = StorageSettings.defaults();
+        return defaults.withModel(defaults.model().withEntireSSTables(profile.streamsEntireSSTables()))
+                .withCleanupBytesPerSecond(profile.compactionThroughput())
+                .withChecksStreamSpace(profile.isAtLeast(Profile.V5_0));
     }
 
     /** {@return the settings of topology operations, such as the ring delay} */
@@ -110,11 +119,11 @@ public record RingSettings(
     public RingSettings tuned(Tuning other) {
         var operations = other.operations();
         boolean isStrict = operations().consistentRangeMovement() && operations.consistentRangeMovement();
-        return with(other.with(other.streamingInEffect()).with(operations.withConsistentRangeMovement(isStrict)))
-                .with(storage.withCleanupBytesPerSecond(
-                                other.engine().compaction().throughput())
-                        .withModel(storage.model()
-                                .withEntireSSTables(other.engine().streamEntireSSTables())));
+        var newTuning = other.with(other.streamingInEffect()).with(operations.withConsistentRangeMovement(isStrict));
+        var newStorage = storage.withCleanupBytesPerSecond(
+                        other.engine().compaction().throughput())
+                .withModel(storage.model().withEntireSSTables(other.engine().streamEntireSSTables()));
+        return with(newTuning).with(newStorage);
     }
 
     /** {@return a copy with the given settings of each node's subsystems} */

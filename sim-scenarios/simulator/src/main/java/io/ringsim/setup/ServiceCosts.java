@@ -28,6 +28,8 @@ public record ServiceCosts(
             50_000,
             16 << 10);
 
+    private static final int MEBIBYTE = 1 << 20;
+
     /** The part of a request's CPU time that a read needs again for each additional SSTable. */
     private static final double CPU_PER_SSTABLE = 0.25;
 
@@ -37,19 +39,20 @@ public record ServiceCosts(
      * @throws IllegalArgumentException if {@code cores} or {@code iops} is not positive, or another value is negative
      */
     public ServiceCosts {
-        if (cores < 1 || iops < 1 || perMebibyte.isNegative() || perRewrittenMebibyte.isNegative() || readBytes < 0) {
+        boolean hasNegativeCost = perMebibyte.isNegative() || perRewrittenMebibyte.isNegative() || readBytes < 0;
+        if (cores < 1 || iops < 1 || hasNegativeCost) {
             throw new IllegalArgumentException("cores and iops must be positive, and no cost may be negative");
         }
     }
 
     /** Returns the CPU time in nanoseconds to stream the bytes unchanged. */
     public long cpuNanos(long bytes) {
-        return (long) ((double) perMebibyte.toNanos() * bytes / (1 << 20));
+        return (long) ((double) perMebibyte.toNanos() * bytes / MEBIBYTE);
     }
 
     /** Returns the CPU time in nanoseconds to rewrite the bytes row by row. */
     public long rewriteNanos(long bytes) {
-        return (long) ((double) perRewrittenMebibyte.toNanos() * bytes / (1 << 20));
+        return (long) ((double) perRewrittenMebibyte.toNanos() * bytes / MEBIBYTE);
     }
 
     /**

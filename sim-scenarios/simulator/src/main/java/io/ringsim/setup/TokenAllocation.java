@@ -39,12 +39,19 @@ public final class TokenAllocation {
     private final Partitioner partitioner;
     private final List<Keyspace> keyspaces;
     private final Randomness randomness;
-    private final Map<NodeId, TokenRing.Member> unmerged = new TreeMap<>();
-    private final Set<Token> taken = new HashSet<>();
-    private final Set<Token> owned = new HashSet<>();
-    private Map<NodeId, List<Token>> balanced = new HashMap<>();
+
+    /** The members that have been added since {@link #ring()} last built the ring. */
+    private final Map<NodeId, TokenRing.Member> unmergedMembers = new TreeMap<>();
+
+    /** The tokens that are owned or reserved. */
+    private final Set<Token> takenTokens = new HashSet<>();
+
+    private final Set<Token> ownedTokens = new HashSet<>();
+    private Map<NodeId, List<Token>> balancedTokens = new HashMap<>();
     private TokenRing ring;
-    private @Nullable GrowingRing growing;
+
+    /** The incrementally updated ring of Cassandra's allocator, or null if it must be built again. */
+    private @Nullable GrowingRing growingRing;
 
     /** An initial member that needs tokens. */
     public record Demand(NodeId node, Location location, int count) {}
@@ -79,27 +86,33 @@ public final class TokenAllocation {
         if (allocator instanceof CassandraTokenAllocator
                 && !partitioner.preservesOrder()
                 && members.size() > CASSANDRA_NODES_MAX) {
-            balanced = EvenTokens.balanced(partitioner, members, randomness.fork("balanced tokens"));
+            balancedTokens = EvenTokens.balanced(partitioner, members, randomness.fork("balanced tokens"));
         }
-        return !balanced.isEmpty();
+        return !balancedTokens.isEmpty();
     }
 
     /** Keeps tokens free for a node that is not a member yet. */
     public void reserve(List<Token> tokens) {
-        taken.addAll(tokens);
+        takenTokens.addAll(tokens);
     }
 
     /** Adds a member with the given tokens, and returns them. */
     public List<Token> add(NodeId node, Location location, List<Token> tokens) {
         reserve(tokens);
         // A token can occur twice: a replacement repeats a dead node's, and a bootstrap may ask for one that is in use.
-        var freeTokens = tokens.stream().filter(owned::add).toList();
+        var freeTokens = tokens.stream()
+                .distinct()
+                .filter(token -> !ownedTokens.contains(token))
+                .toList();
+        ownedTokens.addAll(freeTokens);
         if (!freeTokens.isEmpty()) {
             var member = new TokenRing.Member(node, location, freeTokens);
-            if (unmerged.put(node, member) != null || ring.isMember(node)) {
-                growing = null; // the node gives up its earlier tokens
-            } else if (growing != null) {
-                growing.add(member);
+            boolean wasMember = unmergedMembers.containsKey(node) || ring.isMember(node);
+            unmergedMembers.put(node, member);
+            if (wasMember) {
+                growingRing = null; // the node gives up its earlier tokens
+            } else if (growingRing != null) {
+                growingRing.add(member);
             }
         }
         return tokens;
@@ -109,7 +122,7 @@ public final class TokenAllocation {
     public List<Token> allocate(NodeId node, Location location, int count) {
         var tokens = choose(node, location, count);
         var usable = tokens.stream()
-                .filter(token -> isOfPartitioner(token) && !taken.contains(token))
+                .filter(token -> isOfPartitioner(token) && !takenTokens.contains(token))
                 .distinct()
                 .sorted()
                 .toList();
@@ -123,42 +136,46 @@ public final class TokenAllocation {
     }
 
     private List<Token> choose(NodeId node, Location location, int count) {
-        var prepared = balanced.remove(node);
-        if (prepared != null && prepared.stream().noneMatch(taken::contains)) {
+        var prepared = balancedTokens.remove(node);
+        if (prepared != null && prepared.stream().noneMatch(takenTokens::contains)) {
             return prepared;
         }
         if (allocator instanceof CassandraTokenAllocator cassandra) {
-            growing = growing == null ? new GrowingRing(ring()) : growing;
-            return cassandra.allocate(growing, location, count, randomOf(node), taken::contains);
+            if (growingRing == null) {
+                growingRing = new GrowingRing(ring());
+            }
+            return cassandra.allocate(growingRing, location, count, randomOf(node), takenTokens::contains);
         }
         return allocator.allocate(
-                new Candidate(node, location, count, partitioner, keyspaces, randomOf(node), this::ring, taken));
+                new Candidate(node, location, count, partitioner, keyspaces, randomOf(node), this::ring, takenTokens));
     }
 
     /** Returns whether the tokens are the ones that {@link #RANDOM} generates for the node from this seed. */
     public boolean areRandom(NodeId node, List<Token> tokens) {
-        return randomTokens(partitioner, randomOf(node), tokens.size(), taken::contains)
+        return randomTokens(partitioner, randomOf(node), tokens.size(), takenTokens::contains)
                 .equals(tokens);
     }
 
     /** Removes a member, and frees its tokens. */
     public void remove(NodeId node) {
         for (var token : ring().tokensOf(node)) {
-            taken.remove(token);
-            owned.remove(token);
+            takenTokens.remove(token);
+            ownedTokens.remove(token);
         }
         ring = ring.without(node);
-        growing = null;
+        growingRing = null;
     }
 
     /** Builds the ring on demand, because that would dominate the start of a large ring with random tokens. */
     private TokenRing ring() {
         if (ring.size() == 0) {
-            ring = TokenRing.of(partitioner, unmerged.values());
+            ring = TokenRing.of(partitioner, unmergedMembers.values());
         } else {
-            unmerged.values().forEach(member -> ring = ring.with(member.node(), member.location(), member.tokens()));
+            unmergedMembers
+                    .values()
+                    .forEach(member -> ring = ring.with(member.node(), member.location(), member.tokens()));
         }
-        unmerged.clear();
+        unmergedMembers.clear();
         return ring;
     }
 
@@ -207,7 +224,7 @@ public final class TokenAllocation {
             List<Keyspace> keyspaces,
             RandomGenerator random,
             Supplier<TokenRing> members,
-            Set<Token> taken)
+            Set<Token> takenTokens)
             implements TokenAllocator.NewNode {
         @Override
         public TokenRing ring() {
@@ -216,7 +233,7 @@ public final class TokenAllocation {
 
         @Override
         public boolean isTaken(Token token) {
-            return taken.contains(token);
+            return takenTokens.contains(token);
         }
     }
 }

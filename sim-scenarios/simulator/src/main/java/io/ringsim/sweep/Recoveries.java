@@ -10,9 +10,9 @@ import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.StepOrder;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * Keeps each step together with the later steps that recover from it: a partition with its heal, a crash with its
@@ -24,31 +24,32 @@ final class Recoveries {
 
     /** Returns the candidate without the steps whose recovery it has dropped from the given scenario. */
     static Scenario withoutUnrecovered(Scenario candidate, Scenario before) {
-
-        var dropped = before.timeline().stream()
-                .filter(step -> count(candidate, step) < count(before, step))
+        var droppedSteps = before.timeline().stream()
+                .filter(step -> occurrences(candidate, step) < occurrences(before, step))
                 .toList();
+
         var steps = candidate.timeline();
-        return candidate.withTimeline(new StepOrder(steps)
-                .only(IntStream.range(0, steps.size())
-                        .filter(cause -> dropped.stream()
-                                .noneMatch(recovery -> mayFollow(recovery, steps.get(cause))
-                                        && recovers(recovery, steps.get(cause), before)))
-                        .boxed()
-                        .toList()));
+        var keptIndexes = new ArrayList<Integer>();
+        for (int i = 0; i < steps.size(); i++) {
+            var cause = steps.get(i);
+            if (droppedSteps.stream().noneMatch(step -> mayFollow(step, cause) && recovers(step, cause, before))) {
+                keptIndexes.add(i);
+            }
+        }
+        return candidate.withTimeline(new StepOrder(steps).only(keptIndexes));
     }
 
-    /** Counts the steps that are the given one, whose tokens, duration or relative trigger a reduction may have changed. */
-    private static long count(Scenario scenario, Step step) {
+    /** Counts the steps that equal the given one, except for the tokens, duration or relative trigger that a reduction may change. */
+    private static long occurrences(Scenario scenario, Step step) {
         return scenario.timeline().stream()
                 .filter(other ->
-                        (step.start() instanceof Step.Relative || other.start().equals(step.start()))
-                                && other.action().name().equals(step.action().name())
-                                && subject(other).equals(subject(step)))
+                        step.start() instanceof Step.Relative || other.start().equals(step.start()))
+                .filter(other -> other.action().name().equals(step.action().name()))
+                .filter(other -> targetNodes(other).equals(targetNodes(step)))
                 .count();
     }
 
-    private static List<NodeId> subject(Step step) {
+    private static List<NodeId> targetNodes(Step step) {
         if (step.action() instanceof OperatorAction operation) {
             return List.of(operation.node());
         }
@@ -100,15 +101,15 @@ final class Recoveries {
      * the replicas, because tombstones expire early, or because it loses more than one node.
      */
     private static boolean needsRepairs(Scenario scenario) {
-        return scenario.expect().stream()
-                        .anyMatch(expectation ->
-                                expectation instanceof ReplicasAgree || expectation instanceof WritesLost)
-                || scenario.model().gcGrace().compareTo(TableOptions.defaults().gcGrace()) < 0
-                || scenario.timeline().stream()
-                                .flatMap(step -> dead(step).stream())
-                                .distinct()
-                                .count()
-                        > 1;
+        boolean comparesReplicas = scenario.expect().stream()
+                .anyMatch(expectation -> expectation instanceof ReplicasAgree || expectation instanceof WritesLost);
+        boolean hasShortGcGrace =
+                scenario.model().gcGrace().compareTo(TableOptions.defaults().gcGrace()) < 0;
+        long deadMembers = scenario.timeline().stream()
+                .flatMap(step -> dead(step).stream())
+                .distinct()
+                .count();
+        return comparesReplicas || hasShortGcGrace || deadMembers > 1;
     }
 
     /** Returns the dead member that the step replaces or removes. */

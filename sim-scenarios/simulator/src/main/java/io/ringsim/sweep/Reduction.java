@@ -40,6 +40,9 @@ enum Reduction {
     TABLES,
     DATA;
 
+    /** The factors by which {@link #DATA} shrinks the tables. */
+    private static final List<Long> DATA_DIVISORS = List.of(1_000L, 100L, 10L, 2L);
+
     List<Scenario> of(Scenario scenario) {
         return switch (this) {
             case CLIENTS -> fewerClients(scenario);
@@ -47,19 +50,19 @@ enum Reduction {
             case FAULTS -> smallerFaults(scenario);
             case NODES -> fewerNodes(scenario);
             case TOKENS -> fewerTokens(scenario);
-            case EXPECTATIONS -> without(scenario.expect(), scenario::withExpect);
+            case EXPECTATIONS -> sublistCandidates(scenario.expect(), scenario::withExpect);
             case TABLES -> fewerTables(scenario);
             case DATA -> lessData(scenario);
         };
     }
 
-    private static <T> List<Scenario> without(List<T> items, Function<List<T>, Scenario> with) {
-        return Sublists.of(items).stream().map(with).toList();
+    private static <T> List<Scenario> sublistCandidates(List<T> items, Function<List<T>, Scenario> toCandidate) {
+        return Sublists.of(items).stream().map(toCandidate).toList();
     }
 
     private static List<Scenario> fewerSteps(Scenario scenario) {
         var order = new StepOrder(scenario.timeline());
-        return without(
+        return sublistCandidates(
                 IntStream.range(0, scenario.timeline().size()).boxed().toList(),
                 kept -> scenario.withTimeline(order.only(kept)));
     }
@@ -71,19 +74,21 @@ enum Reduction {
     }
 
     private static List<Scenario> fewerClients(Scenario scenario, Workload whole) {
-        Function<List<Workload>, Scenario> replaced = others -> scenario.withWorkloads(scenario.workloads().stream()
-                .flatMap(workload -> workload.equals(whole) ? others.stream() : Stream.of(workload))
-                .toList());
+        Function<List<Workload>, Scenario> replaceWorkload =
+                others -> scenario.withWorkloads(scenario.workloads().stream()
+                        .flatMap(workload -> workload.equals(whole) ? others.stream() : Stream.of(workload))
+                        .toList());
         var candidates = new ArrayList<Scenario>();
-        candidates.add(replaced.apply(List.of()));
+        candidates.add(replaceWorkload.apply(List.of()));
         for (int clients = 1; clients < whole.clients(); clients *= 2) {
             int fewer = clients;
             var rate = whole.rate().map(wholeRate -> Math.ceil(wholeRate * fewer / whole.clients()));
-            candidates.add(replaced.apply(List.of(whole.withClients(clients).withRate(rate))));
+            candidates.add(
+                    replaceWorkload.apply(List.of(whole.withClients(clients).withRate(rate))));
         }
         for (int keys = 1; keys < whole.keys().count(); keys *= 4) {
             var fewer = new KeyChoice(keys, whole.keys().spread());
-            candidates.add(replaced.apply(List.of(whole.withKeys(fewer))));
+            candidates.add(replaceWorkload.apply(List.of(whole.withKeys(fewer))));
         }
         return candidates;
     }
@@ -108,40 +113,42 @@ enum Reduction {
         var processes = scenario.processes();
         var hosts = processes.firstNodes(
                 scenario.ring().nodes().stream().map(Node::node).toList());
-        return without(hosts, left -> onlyWith(new TreeSet<>(processes.sharedWith(left)), scenario));
+        return sublistCandidates(
+                hosts, remaining -> withOnlyNodes(new TreeSet<>(processes.sharedWith(remaining)), scenario));
     }
 
-    private static Scenario onlyWith(Set<NodeId> ids, Scenario scenario) {
-        return eachTable(
-                onRing(scenario, node -> ids.contains(node.node()) ? List.of(node) : List.of(), tokens -> tokens),
-                table -> {
-                    var exceptions = new TreeMap<>(table.exceptions());
-                    exceptions.keySet().retainAll(ids);
-                    var files = new TreeMap<>(table.filesOfNodes());
-                    files.keySet().retainAll(ids);
-                    return table.withExceptions(exceptions).withFilesOfNodes(files);
-                },
-                table -> table);
+    private static Scenario withOnlyNodes(Set<NodeId> ids, Scenario scenario) {
+        var smallerRing = mapNodes(
+                scenario, node -> ids.contains(node.node()) ? List.of(node) : List.of(), UnaryOperator.identity());
+        return mapTables(smallerRing, table -> withOnlyNodes(ids, table), UnaryOperator.identity());
+    }
+
+    private static Table withOnlyNodes(Set<NodeId> ids, Table table) {
+        var exceptions = new TreeMap<>(table.exceptions());
+        exceptions.keySet().retainAll(ids);
+        var files = new TreeMap<>(table.filesOfNodes());
+        files.keySet().retainAll(ids);
+        return table.withExceptions(exceptions).withFilesOfNodes(files);
     }
 
     /** Replaces explicit tokens with generated ones, and reduces the number of tokens per node. */
     private static List<Scenario> fewerTokens(Scenario scenario) {
         var candidates = new ArrayList<Scenario>();
-        int most =
+        int numTokensMax =
                 scenario.ring().nodes().stream().mapToInt(Node::numTokens).max().orElse(0);
-        boolean isListed =
+        boolean hasExplicitTokens =
                 scenario.ring().nodes().stream().anyMatch(node -> !node.tokens().isEmpty());
-        for (int count = 1; count < most; count *= 4) {
+        for (int count = 1; count < numTokensMax; count *= 4) {
             candidates.add(withGeneratedTokens(scenario, count));
         }
-        if (isListed) {
-            candidates.add(withGeneratedTokens(scenario, most));
+        if (hasExplicitTokens) {
+            candidates.add(withGeneratedTokens(scenario, numTokensMax));
         }
         return candidates;
     }
 
     private static Scenario withGeneratedTokens(Scenario scenario, int count) {
-        var ring = onRing(
+        var ring = mapNodes(
                 scenario, node -> List.of(new Node(node.node(), node.location(), count, List.of())), tokens -> count);
         return ring.withTimeline(scenario.timeline().stream()
                 .map(step -> step.action() instanceof OperatorAction.Bootstrap joining
@@ -151,31 +158,34 @@ enum Reduction {
                 .toList());
     }
 
-    private static Scenario onRing(
+    private static Scenario mapNodes(
             Scenario scenario, Function<Node, List<Node>> replacement, UnaryOperator<Integer> numTokens) {
-        return scenario.withRing(scenario.ring()
-                .withDatacenters(scenario.ring().datacenters().stream()
-                        .map(datacenter -> new Datacenter(
-                                datacenter.name(),
-                                datacenter.racks(),
-                                numTokens.apply(datacenter.numTokens()),
-                                datacenter.nodes().stream()
-                                        .flatMap(node -> replacement.apply(node).stream())
-                                        .toList()))
-                        .toList()));
+        var datacenters = new ArrayList<Datacenter>();
+        for (var datacenter : scenario.ring().datacenters()) {
+            var nodes = datacenter.nodes().stream()
+                    .flatMap(node -> replacement.apply(node).stream())
+                    .toList();
+            datacenters.add(new Datacenter(
+                    datacenter.name(), datacenter.racks(), numTokens.apply(datacenter.numTokens()), nodes));
+        }
+        return scenario.withRing(scenario.ring().withDatacenters(List.copyOf(datacenters)));
     }
 
     private static List<Scenario> fewerTables(Scenario scenario) {
         var candidates = new ArrayList<>(
-                scenario.keyspaces().size() > 1 ? without(scenario.keyspaces(), scenario::withKeyspaces) : List.of());
+                scenario.keyspaces().size() > 1
+                        ? sublistCandidates(scenario.keyspaces(), scenario::withKeyspaces)
+                        : List.of());
         for (var keyspace : scenario.keyspaces()) {
-            candidates.addAll(without(keyspace.tables(), left -> with(scenario, keyspace, left, keyspace.rowTables())));
-            candidates.addAll(without(keyspace.rowTables(), left -> with(scenario, keyspace, keyspace.tables(), left)));
+            candidates.addAll(sublistCandidates(
+                    keyspace.tables(), remaining -> withTables(scenario, keyspace, remaining, keyspace.rowTables())));
+            candidates.addAll(sublistCandidates(
+                    keyspace.rowTables(), remaining -> withTables(scenario, keyspace, keyspace.tables(), remaining)));
         }
         return candidates;
     }
 
-    private static Scenario with(
+    private static Scenario withTables(
             Scenario scenario, KeyspaceSpec keyspace, List<Table> tables, List<RowTable> rowTables) {
         return scenario.withKeyspaces(scenario.keyspaces().stream()
                 .map(spec -> spec.equals(keyspace)
@@ -186,9 +196,8 @@ enum Reduction {
 
     private static List<Scenario> lessData(Scenario scenario) {
         var candidates = new ArrayList<Scenario>();
-        for (long part = 1_000; part > 1; part = part == 2 ? 1 : Math.max(2, part / 10)) {
-            long divisor = part;
-            candidates.add(eachTable(
+        for (long divisor : DATA_DIVISORS) {
+            candidates.add(mapTables(
                     scenario,
                     table -> divided(table, divisor),
                     table ->
@@ -207,13 +216,14 @@ enum Reduction {
         return Math.max(Math.min(amount, 1), amount / divisor);
     }
 
-    private static Scenario eachTable(Scenario scenario, UnaryOperator<Table> sized, UnaryOperator<RowTable> ofRows) {
+    private static Scenario mapTables(
+            Scenario scenario, UnaryOperator<Table> tableMapper, UnaryOperator<RowTable> rowTableMapper) {
         return scenario.withKeyspaces(scenario.keyspaces().stream()
                 .map(keyspace -> new KeyspaceSpec(
                         keyspace.name(),
                         keyspace.replication(),
-                        keyspace.tables().stream().map(sized).toList(),
-                        keyspace.rowTables().stream().map(ofRows).toList()))
+                        keyspace.tables().stream().map(tableMapper).toList(),
+                        keyspace.rowTables().stream().map(rowTableMapper).toList()))
                 .toList());
     }
 }

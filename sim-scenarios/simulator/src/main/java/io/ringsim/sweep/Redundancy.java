@@ -32,30 +32,34 @@ final class Redundancy {
 
     private final Scenario scenario;
     private final List<Keyspace> keyspaces;
-    private final Set<NodeId> lost = new TreeSet<>();
-    private final Set<NodeId> crashed = new TreeSet<>();
+
+    /** The nodes that are replaced or removed, or that crash without a restart. */
+    private final Set<NodeId> lostNodes = new TreeSet<>();
+
+    /** The lost nodes, and the nodes that crash and restart. */
+    private final Set<NodeId> crashedNodes = new TreeSet<>();
 
     /** Follows the ring through the topology changes of the timeline, with the tokens of the scenario's seed. */
     Redundancy(Scenario scenario) {
         this.scenario = scenario;
-
         var start = ScenarioRing.of(scenario, scenario.seed());
         this.keyspaces = start.design().keyspaces();
         for (var step : scenario.timeline()) {
-            Recoveries.dead(step).ifPresent(lost::add);
+            Recoveries.dead(step).ifPresent(lostNodes::add);
             if (step.action() instanceof Fault fault) {
-                crashed.addAll(fault.crashed());
-                lost.addAll(fault.restartAfter().isEmpty() ? fault.crashed() : List.of());
+                crashedNodes.addAll(fault.crashed());
+                lostNodes.addAll(fault.restartAfter().isEmpty() ? fault.crashed() : List.of());
             }
         }
-        crashed.addAll(lost);
+        crashedNodes.addAll(lostNodes);
+
         var ring = start.design().ring();
-        measure(ring);
-        for (var step : inOrder(scenario.timeline())) {
-            var next = after(step, ring, start);
+        recordShortages(ring);
+        for (var step : sortedByTime(scenario.timeline())) {
+            var next = ringAfter(step, ring, start);
             if (!next.equals(ring)) {
                 ring = next;
-                measure(ring);
+                recordShortages(ring);
             }
         }
     }
@@ -69,7 +73,7 @@ final class Redundancy {
     }
 
     /** Sorts the steps by time. A step with a condition follows the step that precedes it in the timeline. */
-    private static List<Step> inOrder(List<Step> timeline) {
+    private static List<Step> sortedByTime(List<Step> timeline) {
         record Timed(Duration at, Step step) {}
         var timed = new ArrayList<Timed>();
         var last = Duration.ZERO;
@@ -83,8 +87,11 @@ final class Redundancy {
                 .toList();
     }
 
-    /** A replacement keeps the name of the dead node here, because it has the same ranges and lacks the same data. */
-    private static TokenRing after(Step step, TokenRing ring, ScenarioRing start) {
+    /**
+     * Returns the ring after a step. A replacement keeps the name of the dead node here, because it has the same ranges
+     * and lacks the same data.
+     */
+    private static TokenRing ringAfter(Step step, TokenRing ring, ScenarioRing start) {
         if (step.action() instanceof OperatorAction.Bootstrap joining) {
             var tokens = start.joiners().getOrDefault(joining.node(), List.of());
             boolean isFree = !tokens.isEmpty() && tokens.stream().allMatch(token -> ring.holder(token) == null);
@@ -96,20 +103,24 @@ final class Redundancy {
                 : ring;
     }
 
-    private void measure(TokenRing ring) {
+    private void recordShortages(TokenRing ring) {
         add("no member remains", ring.size() == 0 ? 1 : 0);
         for (var keyspace : keyspaces) {
-            countNodes(keyspace, ring);
-            if (crashed.size() > 1) {
+            recordNodeShortages(keyspace, ring);
+            if (crashedNodes.size() > 1) {
                 for (var replicas : keyspace.replication().replicas(ring).values()) {
-                    add("more replicas of a range of " + keyspace.name() + " are lost", among(replicas, lost) - 1);
-                    add("more replicas of a range of " + keyspace.name() + " crash", among(replicas, crashed) - 1);
+                    add(
+                            "more replicas of a range of " + keyspace.name() + " are lost",
+                            countAmong(replicas, lostNodes) - 1);
+                    add(
+                            "more replicas of a range of " + keyspace.name() + " crash",
+                            countAmong(replicas, crashedNodes) - 1);
                 }
             }
         }
     }
 
-    private void countNodes(Keyspace keyspace, TokenRing ring) {
+    private void recordNodeShortages(Keyspace keyspace, TokenRing ring) {
         String shortage = keyspace.name() + " has fewer nodes than replicas";
         var replication = keyspace.replication();
         int altered = alteredFactor(keyspace);
@@ -144,7 +155,7 @@ final class Redundancy {
         return highest;
     }
 
-    private static int among(List<NodeId> replicas, Set<NodeId> nodes) {
+    private static int countAmong(List<NodeId> replicas, Set<NodeId> nodes) {
         return (int) replicas.stream().filter(nodes::contains).count();
     }
 

@@ -36,11 +36,12 @@ final class SameFailure {
      * @param before the scenario that the candidate is a reduction of
      */
     Optional<String> rejectionReason(Scenario candidate, Scenario before) {
-        if (before.expect().stream()
-                .anyMatch(
-                        expectation -> !candidate.expect().contains(expectation) && permits(expectation, candidate))) {
+        boolean dropsPermission = before.expect().stream()
+                .anyMatch(expectation -> !candidate.expect().contains(expectation) && permits(expectation, candidate));
+        if (dropsPermission) {
             return Optional.of("an expected failure is no longer expected");
         }
+
         var premise = premise(before);
         boolean hasSameRing = candidate.ring().equals(before.ring())
                 && candidate.keyspaces().equals(before.keyspaces())
@@ -48,9 +49,10 @@ final class SameFailure {
         if (premise != Premise.NONE && !hasSameRing) {
             return Optional.of("the ring, data or operations differ from those that the failed expectation is about");
         }
-        if (premise == Premise.TIMELINE
-                && !(candidate.timeline().equals(before.timeline())
-                        && candidate.workloads().equals(before.workloads()))) {
+
+        boolean hasSameTimeline = candidate.timeline().equals(before.timeline())
+                && candidate.workloads().equals(before.workloads());
+        if (premise == Premise.TIMELINE && !hasSameTimeline) {
             return Optional.of("the faults or clients differ from those that the failed expectation is about");
         }
         return Optional.empty();
@@ -61,13 +63,13 @@ final class SameFailure {
      * operation that remains.
      */
     boolean isShownBy(Scenario candidate, RunResult run) {
-        return isSameOrWorse(FailurePattern.of(run))
-                && failures(original).containsAll(failures(run))
-                && Stream.concat(
-                                operations(candidate).stream().map(step -> name((OperatorAction) step.action())),
-                                run.operations().stream().map(SameFailure::name))
-                        .distinct()
-                        .allMatch(operation -> endsAlike(operation, candidate, run));
+        if (!isSameOrWorse(FailurePattern.of(run)) || !failures(original).containsAll(failures(run))) {
+            return false;
+        }
+        var operationNames = Stream.concat(
+                operatorActions(candidate).map(SameFailure::name),
+                run.operations().stream().map(SameFailure::name));
+        return operationNames.distinct().allMatch(operation -> hasSameOutcome(operation, candidate, run));
     }
 
     /** A stale read becomes a lost write when the reduction removes the last replica that had the write. */
@@ -79,14 +81,20 @@ final class SameFailure {
 
     /** Returns whether the expectation makes something acceptable that the scenario can still cause. */
     private static boolean permits(Expectation expectation, Scenario scenario) {
-        return (expectation.allowsLostWrites() ? !scenario.workloads().isEmpty() : expectation.allowsDocumentedLoss())
-                || scenario.invariants().stream().map(CustomInvariant::name).anyMatch(expectation::allowsViolationOf)
-                || Check.titles().stream().anyMatch(expectation::allowsViolationOf)
-                || operations(scenario).stream()
-                        .map(step -> (OperatorAction) step.action())
-                        .anyMatch(operation -> Stream.of(Outcome.values())
-                                .anyMatch(outcome -> outcome != Outcome.COMPLETED
-                                        && expectation.expectsOutcome(operation.name(), operation.node(), outcome)));
+        boolean permitsLoss =
+                expectation.allowsLostWrites() ? !scenario.workloads().isEmpty() : expectation.allowsDocumentedLoss();
+        boolean permitsViolation =
+                scenario.invariants().stream().map(CustomInvariant::name).anyMatch(expectation::allowsViolationOf)
+                        || Check.titles().stream().anyMatch(expectation::allowsViolationOf);
+        return permitsLoss
+                || permitsViolation
+                || operatorActions(scenario).anyMatch(operation -> expectsFailure(expectation, operation));
+    }
+
+    private static boolean expectsFailure(Expectation expectation, OperatorAction operation) {
+        return Stream.of(Outcome.values())
+                .filter(outcome -> outcome != Outcome.COMPLETED)
+                .anyMatch(outcome -> expectation.expectsOutcome(operation.name(), operation.node(), outcome));
     }
 
     /** Built-in checks hold for every scenario. An expectation, or the condition of a step, may not. */
@@ -103,26 +111,32 @@ final class SameFailure {
                 .orElse(Premise.NONE);
     }
 
-    private boolean endsAlike(String operation, Scenario candidate, RunResult run) {
-        var before = attempts(original, operation);
-        var now = attempts(run, operation);
-        if (before.isEmpty() || now.isEmpty()) {
-            // the repairs and removals that follow a disturbed operation are not steps, and may come and go
-            boolean isStep = operations(candidate).stream()
-                    .anyMatch(step -> name((OperatorAction) step.action()).equals(operation));
-            return isStep ? before.isEmpty() && now.isEmpty() : last(now).outcome() == Outcome.COMPLETED;
+    private boolean hasSameOutcome(String operation, Scenario candidate, RunResult run) {
+        var originalAttempts = attempts(original, operation);
+        var candidateAttempts = attempts(run, operation);
+        if (originalAttempts.isEmpty() || candidateAttempts.isEmpty()) {
+            // The repairs and removals that follow a disturbed operation are not steps, so only one run may have them.
+            boolean isStep =
+                    operatorActions(candidate).anyMatch(action -> name(action).equals(operation));
+            return isStep
+                    ? originalAttempts.isEmpty() && candidateAttempts.isEmpty()
+                    : last(candidateAttempts).outcome() == Outcome.COMPLETED;
         }
-        var outcomes = before.stream().map(OperationRun::outcome).toList();
-        return last(now).outcome() == last(before).outcome()
-                && now.stream().map(OperationRun::outcome).allMatch(outcomes::contains)
-                && (last(now).expected() || hasSameCause(last(before), last(now)));
+
+        var originalOutcomes =
+                originalAttempts.stream().map(OperationRun::outcome).toList();
+        var originalEnd = last(originalAttempts);
+        var candidateEnd = last(candidateAttempts);
+        return candidateEnd.outcome() == originalEnd.outcome()
+                && candidateAttempts.stream().map(OperationRun::outcome).allMatch(originalOutcomes::contains)
+                && (candidateEnd.expected() || hasSameCause(originalEnd, candidateEnd));
     }
 
     /** A failure that moves to another node has another cause. A rejection has no sessions, so it must be of the same kind. */
-    private static boolean hasSameCause(OperationRun before, OperationRun now) {
-        return now.outcome() == Outcome.REFUSED
-                ? now.refusal().equals(before.refusal())
-                : failedPeers(before).containsAll(failedPeers(now));
+    private static boolean hasSameCause(OperationRun before, OperationRun after) {
+        return after.outcome() == Outcome.REFUSED
+                ? after.refusal().equals(before.refusal())
+                : failedPeers(before).containsAll(failedPeers(after));
     }
 
     private static List<NodeId> failedPeers(OperationRun operation) {
@@ -147,6 +161,10 @@ final class SameFailure {
         return scenario.timeline().stream()
                 .filter(step -> step.action() instanceof OperatorAction)
                 .toList();
+    }
+
+    private static Stream<OperatorAction> operatorActions(Scenario scenario) {
+        return operations(scenario).stream().map(step -> (OperatorAction) step.action());
     }
 
     private static List<OperationRun> attempts(RunResult run, String operation) {

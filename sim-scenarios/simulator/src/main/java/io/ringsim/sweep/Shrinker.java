@@ -8,14 +8,13 @@ import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.generate.ScenarioRing;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
-import java.util.stream.Stream;
 
 /**
  * Shrinks a failing scenario until no reduction preserves the failure. Each {@link Reduction} is applied repeatedly,
@@ -59,86 +58,112 @@ public final class Shrinker {
 
     private final TrialExecutor executor;
     private final Watcher watcher;
-    private final Set<String> tried = new HashSet<>();
-    private final Set<String> excluded = new TreeSet<>();
     private final SameFailure sameFailure;
-    private final Limits limits;
-    private Progress now;
+
+    /** The upper bound of every candidate's limits, so that a candidate that hangs is given up early. */
+    private final Limits limitsMax;
+
+    /** The YAML text, including the seed, of every scenario that has been selected for a run. */
+    private final Set<String> triedScenarios = new HashSet<>();
+
+    /** Why candidates were excluded in the current pass over the reductions. */
+    private final Set<String> exclusionReasons = new TreeSet<>();
+
+    private Scenario smallest;
+    private RunResult smallestFailure;
+
+    /** The number of finished runs, including the run of the original scenario. */
+    private long runCount = 1;
 
     private Shrinker(TrialExecutor executor, Watcher watcher, Scenario scenario, RunResult failure) {
         this.executor = executor;
         this.watcher = watcher;
         this.sameFailure = new SameFailure(failure);
-        this.limits = Limits.DEFAULTS.with(
+        this.limitsMax = Limits.DEFAULTS.with(
                 failure.virtualTime().multipliedBy(LIMIT_FACTOR).plus(Duration.ofHours(1)),
                 Math.max(EVENTS_MIN, failure.events() * LIMIT_FACTOR));
-        this.now = new Progress(scenario, failure, 1, 0, List.of());
+        this.smallest = scenario;
+        this.smallestFailure = failure;
     }
 
     /** Shrinks a scenario that fails with its own seed. Returns empty if the scenario does not fail. */
     public static Optional<Progress> shrink(Scenario scenario, TrialExecutor executor, Watcher watcher) {
-        var first = executor.run(number -> new Trial(scenario, scenario.seed()), 1, any -> true, any -> {});
-        return first.values().stream()
+        var results = executor.run(number -> new Trial(scenario, scenario.seed()), 1, any -> true, any -> {});
+        return results.values().stream()
                 .filter(result -> result.outcome() == RunResult.Verdict.FAILED)
                 .findFirst()
                 .map(failure -> new Shrinker(executor, watcher, scenario, failure).shrink());
     }
 
     private Progress shrink() {
-        boolean isSmaller = true;
-        while (isSmaller && !executor.isInterrupted()) {
-            isSmaller = false;
-            excluded.clear();
+        boolean hasShrunk = true;
+        while (hasShrunk && !executor.isInterrupted()) {
+            hasShrunk = false;
+            exclusionReasons.clear();
             for (var reduction : Reduction.values()) {
-                while (!executor.isInterrupted() && reduce(reduction)) {
-                    isSmaller = true;
+                while (!executor.isInterrupted() && tryReduce(reduction)) {
+                    hasShrunk = true;
                 }
             }
         }
-        return new Progress(now.scenario(), now.failure(), now.runs(), 0, List.copyOf(excluded));
+        return new Progress(smallest, smallestFailure, runCount, 0, List.copyOf(exclusionReasons));
     }
 
     /**
      * Runs the reduction's candidates, and adopts the first that fails in the same way. Returns whether there was one.
      */
-    private boolean reduce(Reduction reduction) {
-        var attempts = attempts(reduction);
-        long before = now.runs();
-        BiPredicate<Long, RunResult> isSame =
+    private boolean tryReduce(Reduction reduction) {
+        List<Scenario> attempts = selectAttempts(selectCandidates(reduction));
+        long runCountMax = runCount + attempts.size();
+        BiPredicate<Long, RunResult> isSameFailure =
                 (number, result) -> sameFailure.isShownBy(attempts.get(number.intValue()), result);
         var results = executor.runUntil(
-                number -> {
-                    var attempt = attempts.get((int) number);
-                    return new Trial(attempt.withLimits(limits(attempt)), attempt.seed());
-                },
+                number -> trialOf(attempts.get((int) number)),
                 attempts.size(),
-                isSame,
-                any -> reportProgress(before + attempts.size()));
-        var last = results.lastEntry();
-        if (last == null || !isSame.test(last.getKey(), last.getValue())) {
+                isSameFailure,
+                any -> onRunFinished(runCountMax));
+
+        // The executor stops at the first match, so only the last result can be one.
+        var lastResult = results.lastEntry();
+        if (lastResult == null || !isSameFailure.test(lastResult.getKey(), lastResult.getValue())) {
             return false;
         }
-        now = new Progress(attempts.get(last.getKey().intValue()), last.getValue(), now.runs(), now.ahead(), List.of());
+        smallest = attempts.get(lastResult.getKey().intValue());
+        smallestFailure = lastResult.getValue();
         return true;
     }
 
-    /** Returns all candidates with the failing seed, then all candidates with each following seed. */
-    private List<Scenario> attempts(Reduction reduction) {
-        var scenario = now.scenario();
-        var candidates = reduction.of(scenario).stream()
-                .filter(candidate -> !candidate.equals(scenario))
-                .flatMap(candidate -> completed(candidate).stream())
-                .filter(candidate -> !candidate.equals(scenario))
-                .filter(candidate -> isAllowed(sameFailure.rejectionReason(candidate, scenario)))
-                .toList();
-        var redundancy = new Redundancy(scenario);
+    /** Returns the valid candidates that differ from the smallest scenario, and records why others are excluded. */
+    private List<Scenario> selectCandidates(Reduction reduction) {
+        var candidates = new ArrayList<Scenario>();
+        for (var reduced : reduction.of(smallest)) {
+            if (reduced.equals(smallest)) {
+                continue;
+            }
+            var candidate = withoutDependents(reduced).filter(valid -> !valid.equals(smallest));
+            if (candidate.isPresent()) {
+                sameFailure
+                        .rejectionReason(candidate.get(), smallest)
+                        .ifPresentOrElse(exclusionReasons::add, () -> candidates.add(candidate.get()));
+            }
+        }
+        return candidates;
+    }
+
+    /**
+     * Returns the candidates with the failing seed, then the candidates with each following seed. Skips those that
+     * were tried before, and records why others are excluded.
+     */
+    private List<Scenario> selectAttempts(List<Scenario> candidates) {
+        var redundancy = new Redundancy(smallest);
         var attempts = new ArrayList<Scenario>();
-        for (int other = 0; other <= OTHER_SEEDS; other++) {
+        for (int seedOffset = 0; seedOffset <= OTHER_SEEDS; seedOffset++) {
             for (var candidate : candidates) {
-                var attempt = candidate.withSeed(scenario.seed() + other);
-                if (suitsPlugins(attempt)
-                        && isAllowed(new Redundancy(attempt).worseThan(redundancy))
-                        && tried.add(ScenarioWriter.write(attempt))) {
+                var attempt = candidate.withSeed(smallest.seed() + seedOffset);
+                var problem = pluginProblem(attempt).or(() -> new Redundancy(attempt).worseThan(redundancy));
+                if (problem.isPresent()) {
+                    exclusionReasons.add(problem.get());
+                } else if (triedScenarios.add(ScenarioWriter.write(attempt))) {
                     attempts.add(attempt);
                 }
             }
@@ -146,41 +171,36 @@ public final class Shrinker {
         return attempts;
     }
 
-    /** Also drops what depends on the parts that the reduction has dropped. Returns empty if that is not enough. */
-    private Optional<Scenario> completed(Scenario candidate) {
+    /**
+     * Drops the steps and expectations that depend on the parts that the reduction has dropped. Returns empty if the
+     * candidate remains invalid.
+     */
+    private Optional<Scenario> withoutDependents(Scenario candidate) {
         return ValidScenario.of(candidate).flatMap(valid -> {
-            var recovered = Recoveries.withoutUnrecovered(valid, now.scenario());
-            return recovered.equals(valid) ? Optional.of(valid) : completed(recovered);
+            var recovered = Recoveries.withoutUnrecovered(valid, smallest);
+            return recovered.equals(valid) ? Optional.of(valid) : withoutDependents(recovered);
         });
     }
 
-    private boolean isAllowed(Optional<String> rejectionReason) {
-        rejectionReason.ifPresent(excluded::add);
-        return rejectionReason.isEmpty();
+    private void onRunFinished(long runCountMax) {
+        runCount++;
+        watcher.now(new Progress(smallest, smallestFailure, runCount, runCountMax - runCount, List.of()));
     }
 
-    private void reportProgress(long end) {
-        now = new Progress(now.scenario(), now.failure(), now.runs() + 1, end - now.runs() - 1, List.of());
-        watcher.now(now);
+    private Trial trialOf(Scenario attempt) {
+        Limits limits = attempt.limits();
+        Duration virtualTime = Collections.min(List.of(limitsMax.virtual(), limits.virtual()));
+        long events = Math.min(limitsMax.events(), limits.events());
+        return new Trial(attempt.withLimits(limits.with(virtualTime, events)), attempt.seed());
     }
 
-    private Limits limits(Scenario candidate) {
-        return candidate
-                .limits()
-                .with(
-                        Stream.of(limits.virtual(), candidate.limits().virtual())
-                                .min(Comparator.naturalOrder())
-                                .orElseThrow(),
-                        Math.min(limits.events(), candidate.limits().events()));
-    }
-
-    /** Returns false if a token allocator or a replication strategy cannot handle the smaller ring. */
-    private boolean suitsPlugins(Scenario attempt) {
+    /** Returns a reason for exclusion if a token allocator or a replication strategy cannot handle the smaller ring. */
+    private static Optional<String> pluginProblem(Scenario attempt) {
         try {
             ScenarioRing.of(attempt, attempt.seed()).requireDataFits(attempt);
-            return true;
+            return Optional.empty();
         } catch (PluginException failure) {
-            return isAllowed(Optional.of("a plug-in fails on the smaller ring"));
+            return Optional.of("a plug-in fails on the smaller ring");
         }
     }
 }

@@ -21,8 +21,8 @@ public final class SweepResult {
     private final Map<FailurePattern, Failures> failures = new LinkedHashMap<>();
     private final Map<String, RequestCounts> requests = new LinkedHashMap<>();
     private final Map<String, CheckCoverage> checks = new LinkedHashMap<>();
-    private final Set<String> reached = new HashSet<>();
-    private final Set<String> evaluated = new HashSet<>();
+    private final Set<String> reachedProbes = new HashSet<>();
+    private final Set<String> evaluatedAssertions = new HashSet<>();
     private boolean hasFaults;
     private int seeds;
 
@@ -38,8 +38,8 @@ public final class SweepResult {
         }
         run.invariants().forEach(check -> checks.merge(check.name(), CheckCoverage.of(check), CheckCoverage::plus));
         hasFaults |= !run.faults().isEmpty();
-        reached.addAll(run.probes().keySet());
-        evaluated.addAll(run.assertions().keySet());
+        reachedProbes.addAll(run.probes().keySet());
+        evaluatedAssertions.addAll(run.assertions().keySet());
         run.clients()
                 .map(RunResult.ClientsRun::requests)
                 .orElse(List.of())
@@ -77,14 +77,14 @@ public final class SweepResult {
     /** Returns the probes that no run reached, in order of declaration. The list is empty if no run had a fault. */
     public List<Probe> unreached() {
         return Stream.of(Probe.values())
-                .filter(probe -> hasFaults && !reached.contains(probe.toString()))
+                .filter(probe -> hasFaults && !reachedProbes.contains(probe.toString()))
                 .toList();
     }
 
     /** Returns the assertions that no run evaluated, in order of declaration. */
     public List<Assertion> unevaluated() {
         return Stream.of(Assertion.values())
-                .filter(assertion -> !evaluated.contains(assertion.toString()))
+                .filter(assertion -> !evaluatedAssertions.contains(assertion.toString()))
                 .toList();
     }
 
@@ -95,7 +95,7 @@ public final class SweepResult {
             unreached.put(
                     move,
                     Stream.of(NodeStage.values())
-                            .filter(stage -> hasFaults && !reached.contains(stage.probeOf(move)))
+                            .filter(stage -> hasFaults && !reachedProbes.contains(stage.probeOf(move)))
                             .toList());
         }
         unreached.values().removeIf(List::isEmpty);

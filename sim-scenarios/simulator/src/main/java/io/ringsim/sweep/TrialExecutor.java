@@ -27,31 +27,34 @@ import org.slf4j.LoggerFactory;
  */
 @RealWorld("simulations run in parallel, each on its own real thread")
 public final class TrialExecutor {
-    private final Supplier<ScenarioRunner> runner;
+    private final Supplier<ScenarioRunner> runners;
     private final int jobs;
     private final BooleanSupplier isInterrupted;
-    private final Consumer<TrialQueue> workers;
+    private final Consumer<TrialQueue> remoteWorkers;
 
     /**
      * Creates an executor.
      *
      * @param jobs the number of parallel runs; 0 for one per core
      */
-    public TrialExecutor(Supplier<ScenarioRunner> runner, int jobs, BooleanSupplier isInterrupted) {
-        this(runner, jobs, isInterrupted, queue -> {});
+    public TrialExecutor(Supplier<ScenarioRunner> runners, int jobs, BooleanSupplier isInterrupted) {
+        this(runners, jobs, isInterrupted, queue -> {});
     }
 
     private TrialExecutor(
-            Supplier<ScenarioRunner> runner, int jobs, BooleanSupplier isInterrupted, Consumer<TrialQueue> workers) {
-        this.workers = workers;
-        this.runner = runner;
+            Supplier<ScenarioRunner> runners,
+            int jobs,
+            BooleanSupplier isInterrupted,
+            Consumer<TrialQueue> remoteWorkers) {
+        this.remoteWorkers = remoteWorkers;
+        this.runners = runners;
         this.jobs = jobs > 0 ? jobs : Runtime.getRuntime().availableProcessors();
         this.isInterrupted = isInterrupted;
     }
 
     /** Returns a copy that offers each trial queue to remote workers. */
-    public TrialExecutor sharedWith(Consumer<TrialQueue> others) {
-        return new TrialExecutor(runner, jobs, isInterrupted, others);
+    public TrialExecutor sharedWith(Consumer<TrialQueue> workers) {
+        return new TrialExecutor(runners, jobs, isInterrupted, workers);
     }
 
     public int jobs() {
@@ -65,22 +68,25 @@ public final class TrialExecutor {
     /**
      * Runs trials 0 to {@code count - 1}, starting them in order. Blocks until they have finished.
      *
-     * @param ends tests whether a result stops the sweep
-     * @param done receives each result as it arrives; calls are never concurrent
+     * @param stopCondition tests whether a result stops the sweep
+     * @param onResult receives each result as it arrives; calls are never concurrent
      * @return the results, keyed by trial number
      */
     public NavigableMap<Long, RunResult> run(
-            LongFunction<Trial> trials, long count, Predicate<RunResult> ends, Consumer<RunResult> done) {
-        return runUntil(trials, count, (number, result) -> ends.test(result), done);
+            LongFunction<Trial> trials, long count, Predicate<RunResult> stopCondition, Consumer<RunResult> onResult) {
+        return runUntil(trials, count, (number, result) -> stopCondition.test(result), onResult);
     }
 
-    /** Runs trials as {@link #run} does, but also passes the number of the trial to {@code ends}. */
+    /** Runs trials as {@link #run} does, but also passes the number of the trial to {@code stopCondition}. */
     NavigableMap<Long, RunResult> runUntil(
-            LongFunction<Trial> trials, long count, BiPredicate<Long, RunResult> ends, Consumer<RunResult> done) {
+            LongFunction<Trial> trials,
+            long count,
+            BiPredicate<Long, RunResult> stopCondition,
+            Consumer<RunResult> onResult) {
         var results = new TreeMap<Long, RunResult>();
-        long last = stream(trials, count, ends, (number, result) -> {
+        long last = stream(trials, count, stopCondition, (number, result) -> {
             results.put(number, result);
-            done.accept(result);
+            onResult.accept(result);
         });
         return results.headMap(last, true);
     }
@@ -94,14 +100,14 @@ public final class TrialExecutor {
     public long stream(
             LongFunction<Trial> trials,
             long count,
-            BiPredicate<Long, RunResult> ends,
-            BiConsumer<Long, RunResult> done) {
-        var queue = new TrialQueue(trials, count, ends, done, isInterrupted);
-        workers.accept(queue);
+            BiPredicate<Long, RunResult> stopCondition,
+            BiConsumer<Long, RunResult> onResult) {
+        var queue = new TrialQueue(trials, count, stopCondition, onResult, isInterrupted);
+        remoteWorkers.accept(queue);
         LoggerFactory.getILoggerFactory(); // SLF4J warns when a thread logs while another one initializes it
         var pool = Executors.newFixedThreadPool(jobs);
         try {
-            for (var worker : pool.invokeAll(Collections.nCopies(jobs, (Callable<Boolean>) () -> work(queue)))) {
+            for (var worker : pool.invokeAll(Collections.nCopies(jobs, (Callable<Boolean>) () -> drain(queue)))) {
                 worker.get();
             }
             return queue.close();
@@ -120,7 +126,7 @@ public final class TrialExecutor {
         }
     }
 
-    private boolean work(TrialQueue queue) {
+    private boolean drain(TrialQueue queue) {
         for (var next = queue.take(); next.isPresent(); next = queue.take()) {
             run(queue, next.getAsLong());
         }
@@ -133,7 +139,8 @@ public final class TrialExecutor {
             var trial = queue.trial(number);
             queue.add(
                     number,
-                    runner.get().run(trial.scenario(), trial.seed(), RunListener.until(() -> !queue.isWanted(number))));
+                    runners.get()
+                            .run(trial.scenario(), trial.seed(), RunListener.until(() -> !queue.isWanted(number))));
             isDone = true;
         } finally {
             if (!isDone) { // the run threw an exception: cancel the other trials

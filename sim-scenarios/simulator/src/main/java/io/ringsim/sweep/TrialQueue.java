@@ -19,24 +19,26 @@ import java.util.function.LongFunction;
  */
 public final class TrialQueue {
     private final LongFunction<Trial> trials;
-    private final BiPredicate<Long, RunResult> ends;
-    private final BiConsumer<Long, RunResult> done;
+    private final BiPredicate<Long, RunResult> stopCondition;
+    private final BiConsumer<Long, RunResult> onResult;
     private final BooleanSupplier isInterrupted;
-    private final BitSet finished = new BitSet();
-    private final NavigableSet<Long> borrowed = new TreeSet<>();
-    private long next;
-    private long last;
+    private final BitSet finishedTrials = new BitSet();
+    private final NavigableSet<Long> borrowedTrials = new TreeSet<>();
+    private long nextNumber;
+
+    /** The number of the last trial that counts. It drops when a result stops the sweep, and is -1 once the queue is closed. */
+    private long lastNumber;
 
     TrialQueue(
             LongFunction<Trial> trials,
             long count,
-            BiPredicate<Long, RunResult> ends,
-            BiConsumer<Long, RunResult> done,
+            BiPredicate<Long, RunResult> stopCondition,
+            BiConsumer<Long, RunResult> onResult,
             BooleanSupplier isInterrupted) {
         this.trials = trials;
-        this.last = count - 1;
-        this.ends = ends;
-        this.done = done;
+        this.lastNumber = count - 1;
+        this.stopCondition = stopCondition;
+        this.onResult = onResult;
         this.isInterrupted = isInterrupted;
     }
 
@@ -46,11 +48,11 @@ public final class TrialQueue {
 
     /** Returns the number of the next trial for a local thread, which must run it, or empty if none is left. */
     synchronized OptionalLong take() {
-        if (isWanted(next)) {
-            return OptionalLong.of(next++);
+        if (isWanted(nextNumber)) {
+            return OptionalLong.of(nextNumber++);
         }
-        var open = borrowed.pollFirst();
-        return open != null && isWanted(open) ? OptionalLong.of(open) : OptionalLong.empty();
+        var unanswered = borrowedTrials.pollFirst();
+        return unanswered != null && isWanted(unanswered) ? OptionalLong.of(unanswered) : OptionalLong.empty();
     }
 
     /**
@@ -58,15 +60,15 @@ public final class TrialQueue {
      * left.
      */
     public synchronized OptionalLong borrow() {
-        if (!isWanted(next)) {
+        if (!isWanted(nextNumber)) {
             return OptionalLong.empty();
         }
-        borrowed.add(next);
-        return OptionalLong.of(next++);
+        borrowedTrials.add(nextNumber);
+        return OptionalLong.of(nextNumber++);
     }
 
     synchronized boolean isWanted(long number) {
-        return number <= last && !finished.get(Math.toIntExact(number)) && !isInterrupted.getAsBoolean();
+        return number <= lastNumber && !finishedTrials.get(Math.toIntExact(number)) && !isInterrupted.getAsBoolean();
     }
 
     /**
@@ -74,26 +76,26 @@ public final class TrialQueue {
      * earlier trial.
      */
     public synchronized boolean add(long number, RunResult result) {
-        if (number > last || finished.get(Math.toIntExact(number))) {
+        if (number > lastNumber || finishedTrials.get(Math.toIntExact(number))) {
             return false;
         }
-        done.accept(number, result);
-        finished.set(Math.toIntExact(number));
-        borrowed.remove(number);
-        if (ends.test(number, result)) {
-            last = number;
+        onResult.accept(number, result);
+        finishedTrials.set(Math.toIntExact(number));
+        borrowedTrials.remove(number);
+        if (stopCondition.test(number, result)) {
+            lastNumber = number;
         }
 
         return true;
     }
 
     synchronized void abandon() {
-        last = -1;
+        lastNumber = -1;
     }
 
     /** Rejects all further results, and returns the number of the last trial that counts. */
     synchronized long close() {
-        long end = last;
+        long end = lastNumber;
         abandon();
         return end;
     }

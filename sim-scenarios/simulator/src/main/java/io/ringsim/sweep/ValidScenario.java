@@ -28,29 +28,40 @@ final class ValidScenario {
      * Returns the scenario as parsed from its own file, or empty if it has errors outside its steps and expectations.
      */
     static Optional<Scenario> of(Scenario candidate) {
-        var left = candidate;
+        var current = candidate;
         for (int round = 0; round < ROUNDS_MAX; round++) {
             try {
-                return Optional.of(
-                        ScenarioReader.read(ScenarioWriter.toTree(left), candidate.name(), List.of(), new Problems()));
+                return Optional.of(ScenarioReader.read(
+                        ScenarioWriter.toTree(current), candidate.name(), List.of(), new Problems()));
             } catch (BadInputException invalid) {
-                var steps = new TreeSet<Integer>();
-                var expectations = new TreeSet<Integer>();
-                for (var problem : invalid.problems()) {
-                    var step = itemAt(problem, "timeline");
-                    var expectation = itemAt(problem, "expect");
-                    if (step.isEmpty() && expectation.isEmpty()) {
-                        return Optional.empty();
-                    }
-                    step.ifPresent(steps::add);
-                    expectation.ifPresent(expectations::add);
+                var reduced = withoutInvalidItems(current, invalid.problems());
+                if (reduced.isEmpty()) {
+                    return Optional.empty();
                 }
-                var indexes = IntStream.range(0, left.timeline().size()).boxed().toList();
-                left = left.withTimeline(new StepOrder(left.timeline()).only(without(indexes, steps)))
-                        .withExpect(without(left.expect(), expectations));
+                current = reduced.get();
             }
         }
         return Optional.empty();
+    }
+
+    /** Drops the steps and expectations that have problems. Returns empty if a problem is in another section. */
+    private static Optional<Scenario> withoutInvalidItems(Scenario scenario, List<Problem> problems) {
+        var invalidSteps = new TreeSet<Integer>();
+        var invalidExpectations = new TreeSet<Integer>();
+        for (var problem : problems) {
+            var step = itemAt(problem, "timeline");
+            var expectation = itemAt(problem, "expect");
+            if (step.isEmpty() && expectation.isEmpty()) {
+                return Optional.empty();
+            }
+            step.ifPresent(invalidSteps::add);
+            expectation.ifPresent(invalidExpectations::add);
+        }
+
+        var stepIndexes = IntStream.range(0, scenario.timeline().size()).boxed().toList();
+        var validSteps = new StepOrder(scenario.timeline()).only(without(stepIndexes, invalidSteps));
+        return Optional.of(
+                scenario.withTimeline(validSteps).withExpect(without(scenario.expect(), invalidExpectations)));
     }
 
     /** Returns the index of the item in the given section that contains the problem. */
@@ -62,12 +73,12 @@ final class ValidScenario {
     }
 
     private static <T> List<T> without(List<T> items, Set<Integer> dropped) {
-        var left = new ArrayList<T>();
+        var remaining = new ArrayList<T>();
         for (int i = 0; i < items.size(); i++) {
             if (!dropped.contains(i)) {
-                left.add(items.get(i));
+                remaining.add(items.get(i));
             }
         }
-        return left;
+        return remaining;
     }
 }

@@ -37,30 +37,32 @@ final class RingInvocations implements TestTemplateInvocationContextProvider {
     public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(ExtensionContext context) {
         var test = new TestMethod(
                 context.getRequiredTestClass(), context.getRequiredTestMethod().getName());
-        var declared = find(context);
+        var declared = findScenario(context);
         var scenario = declared.read(test.name());
         var selected = SeededTests.selected(context::getConfigurationParameter);
-        boolean isSingle = selected.filter(seeds -> seeds.count() == 1).isPresent();
+        boolean isSingleSeed = selected.filter(seeds -> seeds.count() == 1).isPresent();
         return selected.orElse(declared.seedRange()).stream()
-                .mapToObj(seed -> new Invocation(scenario, seed, test, isSingle));
+                .mapToObj(seed -> new Invocation(scenario, seed, test, isSingleSeed));
     }
 
     /** Returns the scenario of the test class, or else of the nearest enclosing test class. */
-    private static RingScenario find(ExtensionContext context) {
+    private static RingScenario findScenario(ExtensionContext context) {
         var type = context.getRequiredTestClass();
         var scenarios = AnnotationSupport.findAnnotatedFieldValues(type, RegisterExtension.class, RingScenario.class);
         if (scenarios.size() > 1) {
             throw new ExtensionConfigurationException(
                     type.getName() + " has several RingScenario fields; put each in a @Nested class with its tests");
         }
-        return scenarios.stream()
-                .findFirst()
-                .or(() -> context.getParent()
-                        .filter(parent -> parent.getTestClass().isPresent())
-                        .map(RingInvocations::find))
-                .orElseThrow(
-                        () -> new ExtensionConfigurationException(
-                                "@RingTest needs a static field in " + type.getName()
-                                        + ", such as: @RegisterExtension static final RingScenario RING = RingScenario.ofNodes(5);"));
+        if (!scenarios.isEmpty()) {
+            return scenarios.get(0);
+        }
+
+        var enclosing =
+                context.getParent().filter(parent -> parent.getTestClass().isPresent());
+        if (enclosing.isEmpty()) {
+            throw new ExtensionConfigurationException("@RingTest needs a static field in " + type.getName()
+                    + ", such as: @RegisterExtension static final RingScenario RING = RingScenario.ofNodes(5);");
+        }
+        return findScenario(enclosing.get());
     }
 }

@@ -36,10 +36,10 @@ final class RingLifecycle
 
     @Override
     public void beforeEach(ExtensionContext context) {
-        run();
+        ensureStarted();
     }
 
-    private ScriptedRun run() {
+    private ScriptedRun ensureStarted() {
         if (run == null) {
             report.startTimer();
             run = report.guarded(seed, () -> new ScriptedRun(scenario, seed, report));
@@ -54,33 +54,35 @@ final class RingLifecycle
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        return run().ring();
+        return ensureStarted().ring();
     }
 
     @Override
     public void handleTestExecutionException(ExtensionContext context, Throwable thrown) throws Throwable {
-        throw reported(thrown);
+        throw reportFailure(thrown);
     }
 
     @Override
     public void handleBeforeEachMethodExecutionException(ExtensionContext context, Throwable thrown) throws Throwable {
-        throw reported(thrown);
+        throw reportFailure(thrown);
     }
 
     @Override
     public void handleAfterEachMethodExecutionException(ExtensionContext context, Throwable thrown) throws Throwable {
-        throw reported(thrown);
+        throw reportFailure(thrown);
     }
 
-    private Throwable reported(Throwable thrown) {
+    /** Ends the run at the test's first failure, and returns the error to throw. An aborted test has not failed. */
+    private Throwable reportFailure(Throwable thrown) {
         if (hasFailed || thrown instanceof IncompleteExecutionException) {
             return thrown;
         }
         hasFailed = true;
         try {
-            var result = run().finish(Optional.of(thrown));
+            var failedRun = ensureStarted();
+            var result = failedRun.finish(Optional.of(thrown));
             var cause = PluginException.in(thrown);
-            return report.failure(cause.isPresent() ? cause.get() : thrown, run().scenario(), result);
+            return report.failure(cause.isPresent() ? cause.get() : thrown, failedRun.scenario(), result);
         } catch (RuntimeException unfinished) {
             return report.withoutReport(thrown, seed, unfinished);
         }
@@ -91,10 +93,10 @@ final class RingLifecycle
         if (run == null) {
             return;
         }
-        try (var ending = run()) {
+        try (var endingRun = run) {
             if (!hasFailed && context.getExecutionException().isEmpty()) {
-                var result = report.guarded(seed, () -> ending.finish(Optional.empty()));
-                report.requirePassed(ending.scenario(), result);
+                var result = report.guarded(seed, () -> endingRun.finish(Optional.empty()));
+                report.requirePassed(endingRun.scenario(), result);
             }
         } finally {
             run = null;

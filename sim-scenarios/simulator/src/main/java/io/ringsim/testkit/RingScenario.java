@@ -24,6 +24,9 @@ import org.junit.jupiter.api.extension.ExtensionConfigurationException;
  * before a ring starts. The ring ignores {@code application.conf}, and system properties that override Akka's defaults.
  */
 public final class RingScenario implements Extension {
+    private static final int DEFAULT_SEEDS = 10;
+    private static final int DEFAULT_ROW_BYTES = 100;
+
     private final RingTemplate template;
     private final int seeds;
 
@@ -38,7 +41,7 @@ public final class RingScenario implements Extension {
      * @param count the number of initial members; at least 1
      */
     public static RingScenario ofNodes(int count) {
-        return new RingScenario(RingTemplate.ofNodes(count), 10);
+        return new RingScenario(RingTemplate.ofNodes(count), DEFAULT_SEEDS);
     }
 
     /**
@@ -110,7 +113,7 @@ public final class RingScenario implements Extension {
      * @param count the number of rows in the whole table
      */
     public RingScenario rows(int count) {
-        return rows(count, 100);
+        return rows(count, DEFAULT_ROW_BYTES);
     }
 
     /**

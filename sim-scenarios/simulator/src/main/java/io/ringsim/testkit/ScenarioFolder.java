@@ -4,6 +4,7 @@ import io.ringsim.file.Experiment;
 import io.ringsim.file.ExperimentReader;
 import io.ringsim.file.PluginChecks;
 import io.ringsim.file.ScenarioDirectory;
+import io.ringsim.file.Variant;
 import io.ringsim.input.BadInputException;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
@@ -42,6 +43,9 @@ import org.junit.jupiter.api.DynamicTest;
 public final class ScenarioFolder {
     private static final String FILE_PROPERTY = "ringsim.scenario";
 
+    /** One variant and seed of a scenario file. {@code name} is the file's path within the folder. */
+    private record Case(Path file, String name, Variant variant, long seed) {}
+
     private final Path folder;
     private final Optional<SeedRange> seeds;
 
@@ -69,16 +73,16 @@ public final class ScenarioFolder {
      */
     public Stream<DynamicTest> tests() {
         var factory = TestMethod.calling(ScenarioFolder.class);
-        var only = property(FILE_PROPERTY).map(name -> absolute(Path.of(name)));
-        if (only.isPresent() && !Files.isRegularFile(only.get())) {
-            throw new IllegalArgumentException(only.get() + " is not a file; correct -D" + FILE_PROPERTY);
+        var selectedFile = property(FILE_PROPERTY).map(name -> absolute(Path.of(name)));
+        if (selectedFile.isPresent() && !Files.isRegularFile(selectedFile.get())) {
+            throw new IllegalArgumentException(selectedFile.get() + " is not a file; correct -D" + FILE_PROPERTY);
         }
-        return list().stream()
-                .filter(file -> only.map(absolute(file)::equals).orElse(true))
+        return listFiles().stream()
+                .filter(file -> selectedFile.map(absolute(file)::equals).orElse(true))
                 .flatMap(file -> testsOf(file, factory));
     }
 
-    private List<Path> list() {
+    private List<Path> listFiles() {
         if (!Files.exists(folder)) {
             throw new IllegalArgumentException(
                     absolute(folder) + " does not exist; give the path of a folder with scenario files");
@@ -105,23 +109,25 @@ public final class ScenarioFolder {
                 throw new AssertionError(invalid.getMessage());
             }));
         }
+
         var selected = SeededTests.selected(ScenarioFolder::property);
-        boolean isSingle = selected.filter(range -> range.count() == 1).isPresent();
+        boolean isSingleSeed = selected.filter(range -> range.count() == 1).isPresent();
         var range = selected.or(() -> seeds).orElse(experiment.seedRange());
         return experiment.variants().stream()
                 .flatMap(variant -> range.stream()
-                        .mapToObj(seed -> DynamicTest.dynamicTest(variant.label(name) + ", seed " + seed, () -> {
-                            var command = BuildTool.current()
-                                    .replay(
-                                            factory.type(),
-                                            factory.name(),
-                                            seed,
-                                            List.of(Map.entry(FILE_PROPERTY, file.toString())));
-                            var reports = factory.folder()
-                                    .resolve(name)
-                                    .resolve(FolderFiles.variantName(variant.settings(), variant.scenario()));
-                            run(variant.scenario(), seed, new TestReport(reports, command, isSingle));
-                        })));
+                        .mapToObj(seed -> testOf(new Case(file, name, variant, seed), factory, isSingleSeed)));
+    }
+
+    private static DynamicTest testOf(Case testCase, TestMethod factory, boolean keepsReport) {
+        var variant = testCase.variant();
+        return DynamicTest.dynamicTest(variant.label(testCase.name()) + ", seed " + testCase.seed(), () -> {
+            var properties = List.of(Map.entry(FILE_PROPERTY, testCase.file().toString()));
+            var command = BuildTool.current().replay(factory.type(), factory.name(), testCase.seed(), properties);
+            var reports = factory.folder()
+                    .resolve(testCase.name())
+                    .resolve(FolderFiles.variantName(variant.settings(), variant.scenario()));
+            run(variant.scenario(), testCase.seed(), new TestReport(reports, command, keepsReport));
+        });
     }
 
     private static void run(Scenario scenario, long seed, TestReport report) {

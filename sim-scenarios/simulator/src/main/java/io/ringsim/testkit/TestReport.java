@@ -31,7 +31,7 @@ final class TestReport implements RunListener {
     private final List<RunEvent> events = new ArrayList<>();
     private List<RunResult.NodeRun> nodes = List.of();
     private Optional<List<History>> history = Optional.empty();
-    private long began;
+    private long startNanos;
 
     /**
      * Creates the report of one seed.
@@ -46,7 +46,7 @@ final class TestReport implements RunListener {
     }
 
     void startTimer() {
-        began = wallNanos();
+        startNanos = wallNanos();
     }
 
     @RealWorld("wall-clock time is only reported; the simulation never reads it")
@@ -128,7 +128,7 @@ final class TestReport implements RunListener {
     }
 
     private Path save(Scenario scenario, RunResult result) {
-        var wall = Duration.ofNanos(wallNanos() - began);
+        var wallTime = Duration.ofNanos(wallNanos() - startNanos);
         var lock = ScenarioLock.text(scenario, result.seed());
         try (var folder = RunFolder.open(
                 parent.resolve("..").normalize(), String.valueOf(parent.getFileName()), result.seed(), lock)) {
@@ -142,7 +142,7 @@ final class TestReport implements RunListener {
                     folder.explain(recorder.history(replay));
                 }
             }
-            folder.finish(result.withWallTime(wall));
+            folder.finish(result.withWallTime(wallTime));
             return folder.path();
         }
     }

@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 
 /** Shortens long lists and binary values. Each abbreviation states what it leaves out. Not thread-safe. */
 final class Abbreviations {
-    private static final int ITEMS_MAX = 6;
-    private static final int BYTES_MAX = 16;
+    private static final int MAX_ITEMS = 6;
+    private static final int MAX_BYTES = 16;
 
     private final boolean isFull;
     private boolean wasUsed;
@@ -26,19 +26,21 @@ final class Abbreviations {
 
     /** Joins the items, and replaces the end of a long list by {@code and 12 more}. */
     <T> String list(Collection<T> items, String separator, Function<T, String> text) {
-        int shown = isFull || items.size() <= ITEMS_MAX ? items.size() : ITEMS_MAX / 2;
-        wasUsed |= shown < items.size();
-        return items.stream().limit(shown).map(text).collect(Collectors.joining(separator))
-                + (shown < items.size() ? separator + "and " + Amounts.count(items.size() - shown) + " more" : "");
+        int listedCount = isFull || items.size() <= MAX_ITEMS ? items.size() : MAX_ITEMS / 2;
+        wasUsed |= listedCount < items.size();
+        return items.stream().limit(listedCount).map(text).collect(Collectors.joining(separator))
+                + (listedCount < items.size()
+                        ? separator + "and " + Amounts.count(items.size() - listedCount) + " more"
+                        : "");
     }
 
     /** Formats bytes in hexadecimal. A long value is followed by its size, and a checksum that tells values apart. */
     String hex(Bytes bytes) {
-        if (isFull || bytes.size() <= BYTES_MAX) {
+        if (isFull || bytes.size() <= MAX_BYTES) {
             return "0x" + bytes.toHex();
         }
         wasUsed = true;
-        return "0x" + bytes.slice(0, BYTES_MAX / 2).toHex() + "... (" + Amounts.bytes(bytes.size()) + ", CRC "
+        return "0x" + bytes.slice(0, MAX_BYTES / 2).toHex() + "... (" + Amounts.bytes(bytes.size()) + ", CRC "
                 + Integer.toHexString(bytes.crc32c()) + ")";
     }
 }

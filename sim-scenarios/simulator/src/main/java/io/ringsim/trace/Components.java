@@ -41,6 +41,6 @@ final class Components {
         } else if (value instanceof Collection<?> items) {
             return items.stream().anyMatch(item -> concerns(item, key));
         }
-        return value instanceof Record whole && concerns(of(whole).values(), key);
+        return value instanceof Record composite && concerns(of(composite).values(), key);
     }
 }

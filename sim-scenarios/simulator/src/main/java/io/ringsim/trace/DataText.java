@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -32,13 +33,13 @@ import java.util.stream.Collectors;
 /** Formats mutations, rows and queries: {@code shop.orders key k7: rows a, b, c {value=17 @12.345678s}}. */
 final class DataText {
     /** Timestamps further from the start of the run, such as those of the initial rows, are printed as numbers. */
-    private static final long RELATIVE_MICROS_MAX = TimeUnit.DAYS.toMicros(3_650);
+    private static final long MAX_RELATIVE_MICROS = TimeUnit.DAYS.toMicros(3_650);
 
-    private final long beganMicros;
+    private final long startMicros;
     private final Abbreviations abbreviations;
 
-    DataText(Instant began, Abbreviations abbreviations) {
-        this.beganMicros = ChronoUnit.MICROS.between(Instant.EPOCH, began);
+    DataText(Instant runStart, Abbreviations abbreviations) {
+        this.startMicros = ChronoUnit.MICROS.between(Instant.EPOCH, runStart);
         this.abbreviations = abbreviations;
     }
 
@@ -49,10 +50,10 @@ final class DataText {
 
     /** Formats a write timestamp as the time since the start of the run, to the microsecond: {@code 1m2.345678s}. */
     String timestamp(long micros) {
-        if (micros < beganMicros - RELATIVE_MICROS_MAX || micros > beganMicros + RELATIVE_MICROS_MAX) {
+        if (micros < startMicros - MAX_RELATIVE_MICROS || micros > startMicros + MAX_RELATIVE_MICROS) {
             return Long.toString(micros);
         }
-        return Units.formatDuration(Duration.of(micros - beganMicros, ChronoUnit.MICROS));
+        return Units.formatDuration(Duration.of(micros - startMicros, ChronoUnit.MICROS));
     }
 
     /** Formats the rows and tombstones of a partition, without its key. Rows with equal content are listed together. */
@@ -70,18 +71,22 @@ final class DataText {
         if (!partition.staticRow().isEmpty()) {
             parts.add("static row " + content(partition.staticRow()));
         }
-        var keysByRow = new LinkedHashMap<Row, List<Bytes>>();
-        for (var row : partition.rows()) {
-            keysByRow
-                    .computeIfAbsent(
-                            Row.of(Bytes.EMPTY, row.liveness(), row.deletion(), row.cells()), any -> new ArrayList<>())
-                    .add(row.clustering());
-        }
-        if (!keysByRow.isEmpty()) {
+        var rowGroups = clusteringsByContent(partition);
+        if (!rowGroups.isEmpty()) {
             parts.add(abbreviations.list(
-                    keysByRow.entrySet(), "; ", rows -> names("row", rows.getValue()) + " " + content(rows.getKey())));
+                    rowGroups.entrySet(), "; ", rows -> names("row", rows.getValue()) + " " + content(rows.getKey())));
         }
         return parts.isEmpty() ? "no data" : String.join("; ", parts);
+    }
+
+    /** Groups the clusterings of equal rows. Each key of the map is such a row, without its clustering. */
+    private static Map<Row, List<Bytes>> clusteringsByContent(Partition partition) {
+        var clusterings = new LinkedHashMap<Row, List<Bytes>>();
+        for (var row : partition.rows()) {
+            var content = Row.of(Bytes.EMPTY, row.liveness(), row.deletion(), row.cells());
+            clusterings.computeIfAbsent(content, any -> new ArrayList<>()).add(row.clustering());
+        }
+        return clusterings;
     }
 
     String mutation(Mutation mutation) {
@@ -217,6 +222,6 @@ final class DataText {
     }
 
     private static boolean isText(Bytes bytes) {
-        return bytes.toUtf8().chars().allMatch(c -> c >= ' ' && c < 127);
+        return bytes.toUtf8().chars().allMatch(c -> c >= ' ' && c <= '~');
     }
 }

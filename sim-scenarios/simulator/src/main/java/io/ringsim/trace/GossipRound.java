@@ -11,35 +11,36 @@ import java.util.List;
  * arrives, so the reply is the next message of its type in the opposite direction.
  */
 final class GossipRound {
-    private static final List<Verb> ORDER =
+    private static final List<Verb> VERBS_IN_ORDER =
             List.of(Verb.GOSSIP_DIGEST_SYN, Verb.GOSSIP_DIGEST_ACK, Verb.GOSSIP_DIGEST_ACK2);
 
-    private Sent last;
+    private Sent lastMessage;
     private int position;
     private boolean awaitsReply;
 
     GossipRound(Sent syn) {
-        this.last = syn;
+        this.lastMessage = syn;
     }
 
     /** Records a delivery. If a later message of the same type arrives first, the receiver has ignored this round's. */
     @SuppressWarnings("ReferenceEquality")
     void delivered(NodeId from, NodeId to, WireMessage message) {
-        if (last.from().equals(from)
-                && last.to().equals(to)
-                && ORDER.get(position).matches(message)) {
-            awaitsReply = message == last.message() && position + 1 < ORDER.size();
+        boolean isSameDirection =
+                lastMessage.from().equals(from) && lastMessage.to().equals(to);
+        if (isSameDirection && VERBS_IN_ORDER.get(position).matches(message)) {
+            awaitsReply = message == lastMessage.message() && position + 1 < VERBS_IN_ORDER.size();
         }
     }
 
     /** Returns whether a message is the next one of this round, and if so advances the round. */
     boolean accepts(Sent sent) {
+        boolean isOppositeDirection =
+                sent.from().equals(lastMessage.to()) && sent.to().equals(lastMessage.from());
         boolean isReply = awaitsReply
-                && sent.from().equals(last.to())
-                && sent.to().equals(last.from())
-                && ORDER.get(position + 1).matches(sent.message());
+                && isOppositeDirection
+                && VERBS_IN_ORDER.get(position + 1).matches(sent.message());
         if (isReply) {
-            last = sent;
+            lastMessage = sent;
             position++;
             awaitsReply = false;
         }

@@ -39,7 +39,7 @@ import java.util.function.Supplier;
  */
 public final class MessageTrace implements RunListener {
     /** The membership channels. They are omitted by default, because every node sends on them every second. */
-    private static final List<String> MEMBERSHIP = List.of("gossip", "cluster");
+    private static final List<String> MEMBERSHIP_CHANNELS = List.of("gossip", "cluster");
 
     /**
      * What to trace.
@@ -70,16 +70,25 @@ public final class MessageTrace implements RunListener {
     private static final class Entry {
         private final Sent sent;
         private Optional<Duration> arrived = Optional.empty();
+
+        /** Why the message was dropped, or that it was corrupted; empty if neither. */
         private String trouble = "";
+
         private Optional<Bytes> packet = Optional.empty();
 
         Entry(Sent sent) {
             this.sent = sent;
         }
 
+        boolean hasRoute(NodeId from, NodeId to) {
+            return sent.from().equals(from) && sent.to().equals(to);
+        }
+
         TracedMessage toMessage(String text, Optional<String> phase) {
             var message = sent.message();
             String verb = Verb.of(message).map(Verb::name).orElse(message.kind());
+            boolean isRetry = message instanceof StreamMessage.Retry
+                    || (message instanceof StreamMessage.StreamFinished end && end.again());
             return new TracedMessage(
                     sent.at(),
                     arrived,
@@ -91,8 +100,7 @@ public final class MessageTrace implements RunListener {
                     text,
                     phase,
                     packet.map(PacketFields::of),
-                    message instanceof StreamMessage.Retry
-                            || (message instanceof StreamMessage.StreamFinished end && end.again()));
+                    isRetry);
         }
     }
 
@@ -115,13 +123,13 @@ public final class MessageTrace implements RunListener {
     private final IdentityHashMap<WireMessage, List<Entry>> inFlight = new IdentityHashMap<>();
 
     private final Abbreviations abbreviations;
-    private Function<Sent, String> text = sent -> "";
+    private Function<Sent, String> formatter = sent -> "";
     private final Map<SessionId, Session> sessions = new HashMap<>();
-    private Optional<SessionChoice> choice = Optional.empty();
+    private Optional<SessionChoice> sessionChoice = Optional.empty();
     private Optional<GossipRound> round = Optional.empty();
 
     /** The entry of the message that is being sent, if that message is kept. */
-    private Optional<Entry> latest = Optional.empty();
+    private Optional<Entry> entryBeingSent = Optional.empty();
 
     private long count;
     private long omitted;
@@ -155,19 +163,21 @@ public final class MessageTrace implements RunListener {
 
     /** Returns the kept rows, in send order. The rows of a session are grouped by phase, and include its steps. */
     public List<TraceRow> rows() {
-        return chosenSession()
-                .map(session -> session.rows.stream()
-                        .sorted(Comparator.comparing(SessionRow::phase))
-                        .skip(Math.max(0, session.rows.size() - query.limit()))
-                        .map(row -> row.row().get()))
-                .orElseGet(
-                        () -> entries.stream().map(entry -> entry.toMessage(text.apply(entry.sent), Optional.empty())))
+        var session = chosenSession().orElse(null);
+        if (session == null) {
+            return entries.stream()
+                    .<TraceRow>map(entry -> entry.toMessage(formatter.apply(entry.sent), Optional.empty()))
+                    .toList();
+        }
+        return session.rows.stream()
+                .sorted(Comparator.comparing(SessionRow::phase))
+                .skip(Math.max(0, session.rows.size() - query.limit()))
+                .map(row -> row.row().get())
                 .toList();
     }
 
     private Optional<Session> chosenSession() {
-        return choice.map(
-                sessionChoice -> sessionChoice.chosen().map(sessions::get).orElseGet(Session::new));
+        return sessionChoice.map(choice -> choice.chosen().map(sessions::get).orElseGet(Session::new));
     }
 
     /**
@@ -179,89 +189,55 @@ public final class MessageTrace implements RunListener {
     @Override
     public void onRing(RingInspector ring) {
         var filter = new TraceFilter(run, scenario.nodes(), RunKeys.of(ring), query.subjects());
-        check(ring, filter);
-        choice = filter.session();
+        validateQuery(ring, filter);
+        sessionChoice = filter.session();
         var format = new WireMessageText(DataText.began(ring), abbreviations, filter.key(), context());
-        text = sent -> format.of(ring.deployment().decode(sent.message()), sent.request());
-        boolean showsRoutine = query.all() || filter.hasTypes();
-        var requests = new Requests();
-        choice.ifPresent(sessionChoice -> observeSessions(ring, sessionChoice, filter));
-        ring.network().observe(new NetworkObserver() {
-            @Override
-            public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
-                latest = Optional.empty();
-                if (query.isRound()) {
-                    followRound(new Sent(ring.now(), from, to, message, Optional.empty()), filter);
-                } else if (isInTime(ring.now())) {
-                    var sent = new Sent(ring.now(), from, to, message, requests.sent(from, to, channel, message));
-                    if (filter.matches(sent)) {
-                        addMatch(sent, showsRoutine || !isRoutine(channel, message));
-                    }
-                }
-            }
+        formatter = sent -> format.of(ring.deployment().decode(sent.message()), sent.request());
 
-            @Override
-            public void encoded(WireMessage message, Bytes bytes) {
-                if (query.hasPackets()) {
-                    latest.ifPresent(entry -> entry.packet = Optional.of(bytes));
-                }
-            }
-
-            @Override
-            public void delivered(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
-                round.ifPresent(open -> open.delivered(from, to, message));
-                var entry = find(from, to, message);
-                if (entry.isEmpty() && showsRoutine && message instanceof StreamMessage.Chunk) {
-                    entry = findCorrupted(from, to, message);
-                    entry.ifPresent(original -> original.trouble = "corrupted");
-                }
-                entry.ifPresent(arrival -> {
-                    arrival.arrived = Optional.of(ring.now());
-                    forget(arrival);
-                });
-            }
-
-            @Override
-            public void dropped(NodeId from, NodeId to, Channel<?> channel, WireMessage message, String reason) {
-                find(from, to, message).ifPresent(entry -> entry.trouble = reason);
-            }
-        });
+        sessionChoice.ifPresent(choice -> observeSessions(ring, choice, filter));
+        ring.network().observe(new Recorder(ring, filter));
     }
 
-    private void observeSessions(RingInspector ring, SessionChoice sessionChoice, TraceFilter filter) {
+    private void observeSessions(RingInspector ring, SessionChoice choice, TraceFilter filter) {
         ring.probes().observeSessions(step -> {
-            sessionChoice.observe(ring.now(), step);
-            if (sessionChoice.isCandidate(step.session(), step.node(), step.peer()) && isInTime(ring.now())) {
+            choice.observe(ring.now(), step);
+            if (choice.isCandidate(step.session(), step.node(), step.peer()) && isInTime(ring.now())) {
                 addStep(ring.now(), step, !filter.hasTypes());
             }
         });
     }
 
-    private void check(RingInspector ring, TraceFilter filter) {
+    private void validateQuery(RingInspector ring, TraceFilter filter) {
         if (query.hasPackets() && !ring.network().serializes()) {
             throw BadInputException.in(
                     "--wire",
                     "a simulation of profile " + scenario.profile() + " does not serialize its messages",
                     "run the scenario with profile: \"0.6\", or omit --wire");
         }
-        if (query.isRound() && scenario.membership() != MembershipKind.GOSSIP) {
+        if (query.isRound()) {
+            validateRound(filter);
+        }
+    }
+
+    private void validateRound(TraceFilter filter) {
+        if (scenario.membership() != MembershipKind.GOSSIP) {
             throw BadInputException.in(
                     "--round",
                     "this run uses the cluster layer, which has no Syn, Ack and Ack2",
                     "run the scenario with membership: gossip, or omit --round");
         }
-        if (query.isRound()
-                && (query.all()
-                        || filter.hasTypes()
-                        || filter.key().isPresent()
-                        || filter.session().isPresent())) {
+
+        boolean namesOnlyNodes =
+                !filter.hasTypes() && filter.key().isEmpty() && filter.session().isEmpty();
+        if (query.all() || !namesOnlyNodes) {
             throw BadInputException.in(
                     "--round",
                     "only nodes and --until can select a round",
                     "remove --all and any message type, key or session");
         }
+
         var nodes = filter.namedNodes();
-        if (query.isRound() && (nodes.size() > 2 || nodes.stream().distinct().count() < nodes.size())) {
+        if (nodes.size() > 2 || nodes.stream().distinct().count() < nodes.size()) {
             throw BadInputException.in(
                     "--round",
                     "a round is between two different nodes, but the subjects are "
@@ -272,7 +248,7 @@ public final class MessageTrace implements RunListener {
 
     private Set<WireMessageText.Context> context() {
         var context = EnumSet.noneOf(WireMessageText.Context.class);
-        choice.ifPresent(any -> context.add(WireMessageText.Context.ONE_SESSION));
+        sessionChoice.ifPresent(any -> context.add(WireMessageText.Context.ONE_SESSION));
         if (query.isRound()) {
             context.add(WireMessageText.Context.ONE_ROUND);
         }
@@ -300,12 +276,12 @@ public final class MessageTrace implements RunListener {
 
     private void addMatch(Sent sent, boolean isShown) {
         var entry = new Entry(sent);
-        if (choice.isPresent() && sent.message() instanceof StreamMessage message) {
+        if (sessionChoice.isPresent() && sent.message() instanceof StreamMessage message) {
             var session = sessions.computeIfAbsent(message.session(), any -> new Session());
             var phase = session.phases.ofMessage(sent.from(), message);
             if (isShown) {
                 session.rows.add(
-                        new SessionRow(phase, () -> entry.toMessage(text.apply(sent), Optional.of(phase.title))));
+                        new SessionRow(phase, () -> entry.toMessage(formatter.apply(sent), Optional.of(phase.title))));
             } else {
                 session.omitted++;
             }
@@ -327,7 +303,7 @@ public final class MessageTrace implements RunListener {
     }
 
     private static boolean isRoutine(Channel<?> channel, WireMessage message) {
-        return MEMBERSHIP.contains(channel.name())
+        return MEMBERSHIP_CHANNELS.contains(channel.name())
                 || message instanceof StreamMessage.Chunk
                 || message instanceof StreamMessage.Credit
                 || message instanceof StreamMessage.KeepAlive;
@@ -335,35 +311,87 @@ public final class MessageTrace implements RunListener {
 
     private void add(Entry entry) {
         count++;
-        latest = Optional.of(entry);
+        entryBeingSent = Optional.of(entry);
         entries.addLast(entry);
         inFlight.computeIfAbsent(entry.sent.message(), any -> new ArrayList<>()).add(entry);
-        if (entries.size() > query.limit() && choice.isEmpty()) {
-            forget(entries.removeFirst());
+        if (entries.size() > query.limit() && sessionChoice.isEmpty()) {
+            removeFromInFlight(entries.removeFirst());
         }
     }
 
-    private void forget(Entry entry) {
-        inFlight.computeIfPresent(entry.sent.message(), (message, open) -> {
-            open.remove(entry);
-            return open.isEmpty() ? null : open;
+    private void removeFromInFlight(Entry entry) {
+        inFlight.computeIfPresent(entry.sent.message(), (message, pendingEntries) -> {
+            pendingEntries.remove(entry);
+            return pendingEntries.isEmpty() ? null : pendingEntries;
         });
     }
 
-    private Optional<Entry> find(NodeId from, NodeId to, WireMessage message) {
+    private Optional<Entry> findInFlight(NodeId from, NodeId to, WireMessage message) {
         return inFlight.getOrDefault(message, List.of()).stream()
-                .filter(entry ->
-                        entry.sent.from().equals(from) && entry.sent.to().equals(to))
+                .filter(entry -> entry.hasRoute(from, to))
                 .findFirst();
     }
 
     /** Finds the message of which a fault has delivered a corrupted copy. */
     private Optional<Entry> findCorrupted(NodeId from, NodeId to, WireMessage copy) {
         return entries.stream()
-                .filter(entry -> entry.arrived.isEmpty()
-                        && entry.sent.from().equals(from)
-                        && entry.sent.to().equals(to)
-                        && entry.sent.message().garbled().equals(copy))
+                .filter(entry -> entry.arrived.isEmpty() && entry.hasRoute(from, to))
+                .filter(entry -> entry.sent.message().garbled().equals(copy))
                 .findFirst();
+    }
+
+    /** Records the matching messages of a ring's network, and amends their entries when they arrive or are dropped. */
+    private final class Recorder implements NetworkObserver {
+        private final RingInspector ring;
+        private final TraceFilter filter;
+        private final boolean showsRoutine;
+        private final Requests requests = new Requests();
+
+        Recorder(RingInspector ring, TraceFilter filter) {
+            this.ring = ring;
+            this.filter = filter;
+            this.showsRoutine = query.all() || filter.hasTypes();
+        }
+
+        @Override
+        public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
+            entryBeingSent = Optional.empty();
+            if (query.isRound()) {
+                followRound(new Sent(ring.now(), from, to, message, Optional.empty()), filter);
+            } else if (isInTime(ring.now())) {
+                var sent = new Sent(ring.now(), from, to, message, requests.sent(from, to, channel, message));
+                if (filter.matches(sent)) {
+                    addMatch(sent, showsRoutine || !isRoutine(channel, message));
+                }
+            }
+        }
+
+        @Override
+        public void encoded(WireMessage message, Bytes bytes) {
+            if (query.hasPackets()) {
+                entryBeingSent.ifPresent(entry -> entry.packet = Optional.of(bytes));
+            }
+        }
+
+        @Override
+        public void delivered(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
+            round.ifPresent(currentRound -> currentRound.delivered(from, to, message));
+
+            var entry = findInFlight(from, to, message);
+            boolean isShownChunk = showsRoutine && message instanceof StreamMessage.Chunk;
+            if (entry.isEmpty() && isShownChunk) {
+                entry = findCorrupted(from, to, message);
+                entry.ifPresent(original -> original.trouble = "corrupted");
+            }
+            entry.ifPresent(arrival -> {
+                arrival.arrived = Optional.of(ring.now());
+                removeFromInFlight(arrival);
+            });
+        }
+
+        @Override
+        public void dropped(NodeId from, NodeId to, Channel<?> channel, WireMessage message, String reason) {
+            findInFlight(from, to, message).ifPresent(entry -> entry.trouble = reason);
+        }
     }
 }

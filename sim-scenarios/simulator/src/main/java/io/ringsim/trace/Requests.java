@@ -18,7 +18,7 @@ final class Requests {
     /** An exchange that one node has opened with another, and the values by which its messages identify it. */
     private record Exchange(NodeId from, NodeId to, List<?> id) {}
 
-    private final Map<Exchange, WireMessage> opened = new HashMap<>();
+    private final Map<Exchange, WireMessage> openingMessages = new HashMap<>();
 
     /** Records a message, and returns the message that it refers to. Call this for all messages, in send order. */
     Optional<WireMessage> sent(NodeId from, NodeId to, Channel<?> channel, WireMessage wrapped) {
@@ -28,12 +28,12 @@ final class Requests {
         if (id.isEmpty()) {
             return Optional.empty();
         } else if (message instanceof StorageMessage.RemoveBatch || message instanceof StreamMessage.Chunk) {
-            return Optional.ofNullable(opened.get(new Exchange(from, to, id)));
+            return Optional.ofNullable(openingMessages.get(new Exchange(from, to, id)));
         } else if (isResponse(message)) {
-            return Optional.ofNullable(opened.get(new Exchange(to, from, id)));
+            return Optional.ofNullable(openingMessages.get(new Exchange(to, from, id)));
         }
-        var earlier = opened.put(new Exchange(from, to, id), message);
-        return message instanceof StreamMessage.File ? Optional.ofNullable(earlier) : Optional.empty();
+        var earlierHeader = openingMessages.put(new Exchange(from, to, id), message);
+        return message instanceof StreamMessage.File ? Optional.ofNullable(earlierHeader) : Optional.empty();
     }
 
     private static List<?> id(Channel<?> channel, WireMessage message) {

@@ -30,7 +30,7 @@ public final class RunKeys {
     private static final Pattern SURROUNDINGS =
             Pattern.compile("(?:key )?['\"`]?(.+?)['\"`]?(?: of [\\w.]+)?(?:,? \\(?token .*)?(?:[,;:]|(?<!\\.)\\.)?");
 
-    private static final int EXAMPLES = 3;
+    private static final int MAX_EXAMPLES = 3;
 
     private final List<Key> keys;
 
@@ -58,15 +58,15 @@ public final class RunKeys {
      * @throws BadInputException if several keys start with the text
      */
     Optional<Key> find(String text) {
-        var surrounded = SURROUNDINGS.matcher(text.strip());
-        String bare = surrounded.matches() ? surrounded.group(1) : text;
-        String lower = bare.toLowerCase(Locale.ROOT);
-        return first(key -> DataLocation.name(key).equals(text))
-                .or(() -> first(key -> DataLocation.name(key).equals(bare)))
-                .or(() -> first(key -> hex(key).equals(lower) || hex(key).equals("0x" + lower)))
-                .or(() -> first(key -> key.token().toString().equals(bare)))
-                .or(() -> first(key -> key.toString().equals(bare) || ("0x" + key).equals(bare)))
-                .or(() -> withPrefix(text, bare));
+        var matcher = SURROUNDINGS.matcher(text.strip());
+        String bareText = matcher.matches() ? matcher.group(1) : text;
+        String lowerCase = bareText.toLowerCase(Locale.ROOT);
+        return findFirstKey(key -> DataLocation.name(key).equals(text))
+                .or(() -> findFirstKey(key -> DataLocation.name(key).equals(bareText)))
+                .or(() -> findFirstKey(key -> hex(key).equals(lowerCase) || hex(key).equals("0x" + lowerCase)))
+                .or(() -> findFirstKey(key -> key.token().toString().equals(bareText)))
+                .or(() -> findFirstKey(key -> key.toString().equals(bareText) || ("0x" + key).equals(bareText)))
+                .or(() -> withPrefix(text, bareText));
     }
 
     /** Returns the names of all keys. */
@@ -79,27 +79,29 @@ public final class RunKeys {
         return examples(keys);
     }
 
-    private Optional<Key> first(Predicate<Key> filter) {
+    private Optional<Key> findFirstKey(Predicate<Key> filter) {
         return keys.stream().filter(filter).findFirst();
     }
 
     /** Resolves an abbreviation. Without dots, only hexadecimal is one: {@code k1} must not select {@code k10}. */
-    private Optional<Key> withPrefix(String text, String bare) {
-        String prefix = ELLIPSIS.matcher(bare).replaceFirst("");
-        String lower = prefix.toLowerCase(Locale.ROOT);
-        boolean hasDots = !prefix.equals(bare);
-        var matching = keys.stream()
-                .filter(key -> ((hasDots || lower.startsWith("0x")) && hex(key).startsWith(lower))
-                        || (hasDots && hex(key).startsWith("0x" + lower))
-                        || (hasDots && DataLocation.name(key).startsWith(prefix)))
-                .toList();
-        if (matching.size() > 1) {
+    private Optional<Key> withPrefix(String text, String bareText) {
+        String prefix = ELLIPSIS.matcher(bareText).replaceFirst("");
+        String lowerCase = prefix.toLowerCase(Locale.ROOT);
+        boolean hasDots = !prefix.equals(bareText);
+        Predicate<Key> hasPrefix = hasDots
+                ? key -> hex(key).startsWith(lowerCase)
+                        || hex(key).startsWith("0x" + lowerCase)
+                        || DataLocation.name(key).startsWith(prefix)
+                : key -> lowerCase.startsWith("0x") && hex(key).startsWith(lowerCase);
+
+        var matchingKeys = keys.stream().filter(hasPrefix).toList();
+        if (matchingKeys.size() > 1) {
             throw BadInputException.in(
                     text,
-                    matching.size() + " keys of this run start with " + prefix,
-                    "use a whole key, such as " + examples(matching));
+                    matchingKeys.size() + " keys of this run start with " + prefix,
+                    "use a whole key, such as " + examples(matchingKeys));
         }
-        return matching.stream().findFirst();
+        return matchingKeys.stream().findFirst();
     }
 
     private String remedy(String text) {
@@ -112,7 +114,7 @@ public final class RunKeys {
     }
 
     private static String examples(List<Key> keys) {
-        return keys.stream().limit(EXAMPLES).map(DataLocation::name).collect(Collectors.joining(", "));
+        return keys.stream().limit(MAX_EXAMPLES).map(DataLocation::name).collect(Collectors.joining(", "));
     }
 
     private static String hex(Key key) {

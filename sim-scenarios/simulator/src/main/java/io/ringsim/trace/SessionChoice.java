@@ -15,36 +15,39 @@ import java.util.Optional;
  * two nodes can have several sessions at once. Not thread-safe.
  */
 final class SessionChoice {
+    /** The end time of a session that has not ended. It is far from every real time, and differences do not overflow. */
     private static final Duration OPEN = Duration.ofSeconds(Long.MAX_VALUE / 2);
 
     private final Duration operationStarted;
-    private final RunResult.SessionRun stored;
+    private final RunResult.SessionRun storedSession;
 
     /** The number of earlier sessions of the operation with the same ends and the same end time. */
-    private final long ties;
+    private final long earlierTies;
 
     /** The sessions that the stored one can be, with the times at which their initiator ended them. */
     private final Map<SessionId, Duration> candidates = new LinkedHashMap<>();
 
     SessionChoice(RunResult.OperationRun operation, int index) {
         this.operationStarted = operation.started();
-        this.stored = operation.sessions().get(index);
-        this.ties = operation.sessions().subList(0, index).stream()
-                .filter(other -> other.node().equals(stored.node())
-                        && other.peer().equals(stored.peer())
-                        && other.ended().equals(stored.ended()))
+        this.storedSession = operation.sessions().get(index);
+        this.earlierTies = operation.sessions().subList(0, index).stream()
+                .filter(other -> hasStoredEnds(other.node(), other.peer())
+                        && other.ended().equals(storedSession.ended()))
                 .count();
     }
 
+    private boolean hasStoredEnds(NodeId node, NodeId peer) {
+        return node.equals(storedSession.node()) && peer.equals(storedSession.peer());
+    }
+
     void observe(Duration now, SessionStep step) {
-        if (!step.node().equals(stored.node())
-                || !step.peer().equals(stored.peer())
-                || !step.session().initiator().equals(stored.node())) {
+        boolean isOfInitiator = step.session().initiator().equals(step.node());
+        if (!isOfInitiator || !hasStoredEnds(step.node(), step.peer())) {
             return;
         }
         if (step.type() == SessionStep.Type.INITIALIZED) {
             if (now.compareTo(operationStarted) >= 0
-                    && now.compareTo(stored.ended().plusMillis(1)) <= 0) {
+                    && now.compareTo(storedSession.ended().plusMillis(1)) <= 0) {
                 candidates.put(step.session(), OPEN);
             }
         } else if (step.type() == SessionStep.Type.COMPLETE || step.type() == SessionStep.Type.FAILED) {
@@ -54,18 +57,17 @@ final class SessionChoice {
 
     /** Returns whether a message or step between two nodes can belong to the stored session. */
     boolean isCandidate(SessionId id, NodeId one, NodeId other) {
-        return candidates.containsKey(id) && (one.equals(stored.peer()) || other.equals(stored.peer()));
+        return candidates.containsKey(id) && (one.equals(storedSession.peer()) || other.equals(storedSession.peer()));
     }
 
     /** Returns the candidate that ended with the stored session. Call this after the replay. */
     Optional<SessionId> chosen() {
-        boolean wasOpen = stored.state().equals(SessionStep.Type.STREAMING.name());
+        boolean wasOpen = storedSession.state().equals(SessionStep.Type.STREAMING.name());
+        var storedEnd = wasOpen ? OPEN : storedSession.ended();
         return candidates.entrySet().stream()
-                .sorted(Comparator.comparing(candidate -> candidate
-                        .getValue()
-                        .minus(wasOpen ? OPEN : stored.ended())
-                        .abs()))
-                .skip(ties)
+                .sorted(Comparator.comparing(
+                        candidate -> candidate.getValue().minus(storedEnd).abs()))
+                .skip(earlierTies)
                 .map(Map.Entry::getKey)
                 .findFirst();
     }

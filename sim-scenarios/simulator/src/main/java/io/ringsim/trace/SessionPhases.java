@@ -24,7 +24,7 @@ final class SessionPhases {
         }
     }
 
-    private final Map<NodeId, Phase> ends = new HashMap<>();
+    private final Map<NodeId, Phase> phasesByNode = new HashMap<>();
 
     /** Returns the phase of a step. Call this and {@link #ofMessage} in the order of the run. */
     Phase ofStep(SessionStep step) {
@@ -33,20 +33,20 @@ final class SessionPhases {
             case PREPARING -> Phase.PREPARATION;
             case STREAMING -> Phase.STREAMING;
             case WAIT_COMPLETE, COMPLETE, FAILED -> Phase.COMPLETION;
-            case FILE_CORRUPT, TRANSFER_TASK_COMPLETE, RECEIVE_TASK_COMPLETE -> current(step.node());
+            case FILE_CORRUPT, TRANSFER_TASK_COMPLETE, RECEIVE_TASK_COMPLETE -> phaseOf(step.node());
         };
-        ends.put(step.node(), phase);
+        phasesByNode.put(step.node(), phase);
         return phase;
     }
 
     Phase ofMessage(NodeId sender, StreamMessage message) {
         if (message instanceof StreamMessage.Complete || message instanceof StreamMessage.SessionFailed) {
-            ends.put(sender, Phase.COMPLETION);
+            phasesByNode.put(sender, Phase.COMPLETION);
         }
-        return current(sender);
+        return phaseOf(sender);
     }
 
-    private Phase current(NodeId node) {
-        return ends.getOrDefault(node, Phase.INITIALIZATION);
+    private Phase phaseOf(NodeId node) {
+        return phasesByNode.getOrDefault(node, Phase.INITIALIZATION);
     }
 }

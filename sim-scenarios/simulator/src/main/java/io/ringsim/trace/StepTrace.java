@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * Records the messages and outcomes of the {@code read} and {@code write} steps of a run. Messages are matched to steps
@@ -37,18 +36,32 @@ public final class StepTrace implements NetworkObserver {
      *
      * @param arrived the time of delivery, or -1 if the message has not arrived
      */
-    public record Hop(NodeId from, NodeId to, String verb, String text, long sent, long arrived) {}
+    public record Hop(NodeId from, NodeId to, String verb, String text, long sent, long arrived) {
+        private Hop withArrival(long time) {
+            return new Hop(from, to, verb, text, sent, time);
+        }
+    }
 
+    /** The time of an arrival or an outcome that has not happened yet. */
+    private static final long NOT_YET = -1;
+
+    /** A request message from one node to another, together with its response. */
     private record Exchange(NodeId from, NodeId to, String channel, Object id) {}
 
+    /** One message of an exchange. */
     private record Transit(Exchange exchange, String kind) {}
 
-    private record Entry(RunEvent.RequestSent sent, Key key, Map<Transit, Hop> hops) {}
+    private record Entry(RunEvent.RequestSent sent, Key key, Map<Transit, Hop> hops) {
+        boolean hasSent(String verb, NodeId to) {
+            return hops.values().stream()
+                    .anyMatch(hop -> hop.to().equals(to) && hop.verb().equals(verb));
+        }
+    }
 
     private final RingInspector ring;
     private final WireMessageText format;
     private final List<Entry> entries = new ArrayList<>();
-    private final Map<Integer, RunEvent.RequestEnded> ends = new HashMap<>();
+    private final Map<Integer, RunEvent.RequestEnded> endsByRequest = new HashMap<>();
     private final Map<Exchange, Entry> exchanges = new HashMap<>();
 
     /** Creates a trace, which the caller registers with the ring's network. */
@@ -62,7 +75,7 @@ public final class StepTrace implements NetworkObserver {
             entries.add(new Entry(
                     sent, Key.of(ring.design().partitioner(), Bytes.utf8(sent.key())), new LinkedHashMap<>()));
         } else if (event instanceof RunEvent.RequestEnded ended) {
-            ends.put(ended.request(), ended);
+            endsByRequest.put(ended.request(), ended);
         }
     }
 
@@ -75,36 +88,30 @@ public final class StepTrace implements NetworkObserver {
         var transit = transit(from, to, channel, storage);
         if (!(message instanceof StorageMessage.Response)) {
             exchanges.compute(
-                    transit.exchange(), (any, old) -> cause(from, to, message).orElse(null));
+                    transit.exchange(), (any, old) -> causeOf(from, to, message).orElse(null));
         }
         var entry = exchanges.get(transit.exchange());
         if (entry != null) {
-            entry.hops()
-                    .put(
-                            transit,
-                            new Hop(
-                                    from,
-                                    to,
-                                    message.kind(),
-                                    format.of(message, Optional.empty()),
-                                    micros(ring.now()),
-                                    -1));
+            var text = format.of(message, Optional.empty());
+            entry.hops().put(transit, new Hop(from, to, message.kind(), text, micros(ring.now()), NOT_YET));
         }
     }
 
     /** Returns the oldest open request that has yet to send this message. A read sends a write only as a read repair. */
-    private Optional<Entry> cause(NodeId from, NodeId to, WireMessage message) {
+    private Optional<Entry> causeOf(NodeId from, NodeId to, WireMessage message) {
         var candidates = entries.stream()
                 .filter(entry -> entry.sent().node().equals(from)
-                        && !ends.containsKey(entry.sent().request()))
+                        && !endsByRequest.containsKey(entry.sent().request()))
                 .filter(entry -> Components.concerns(message, entry.key()))
-                .filter(entry -> entry.hops().values().stream()
-                        .noneMatch(hop -> hop.to().equals(to) && hop.verb().equals(message.kind())))
+                .filter(entry -> !entry.hasSent(message.kind(), to))
                 .toList();
         String type = message instanceof StorageMessage.Read ? "read" : "write";
-        return Stream.of(type, "read")
-                .flatMap(wanted -> candidates.stream()
-                        .filter(entry -> entry.sent().action().equals(wanted)))
+        return firstWithAction(candidates, type).or(() -> firstWithAction(candidates, "read"));
+    }
+
+    private static Optional<Entry> firstWithAction(List<Entry> candidates, String action) {
+        return candidates.stream()
+                .filter(entry -> entry.sent().action().equals(action))
                 .findFirst();
     }
 
@@ -114,11 +121,7 @@ public final class StepTrace implements NetworkObserver {
             var transit = transit(from, to, channel, storage);
             var entry = exchanges.get(transit.exchange());
             if (entry != null) {
-                entry.hops()
-                        .computeIfPresent(
-                                transit,
-                                (any, hop) ->
-                                        new Hop(from, to, hop.verb(), hop.text(), hop.sent(), micros(ring.now())));
+                entry.hops().computeIfPresent(transit, (any, hop) -> hop.withArrival(micros(ring.now())));
             }
         }
     }
@@ -132,22 +135,22 @@ public final class StepTrace implements NetworkObserver {
     }
 
     public boolean hasOpenRequests() {
-        return ends.size() < entries.size();
+        return endsByRequest.size() < entries.size();
     }
 
     /** Returns a snapshot of the requests, in send order. */
     public List<Traced> requests() {
-        return entries.stream().map(this::traced).toList();
+        return entries.stream().map(this::snapshotOf).toList();
     }
 
-    private Traced traced(Entry entry) {
+    private Traced snapshotOf(Entry entry) {
         var sent = entry.sent();
-        var end = ends.get(sent.request());
+        var end = endsByRequest.get(sent.request());
         return new Traced(
                 sent.node(),
                 sent.text(),
                 micros(sent.at()),
-                end == null ? -1 : micros(end.at()),
+                end == null ? NOT_YET : micros(end.at()),
                 end != null && end.succeeded(),
                 end == null ? "" : end.result(),
                 List.copyOf(entry.hops().values()));

@@ -77,6 +77,10 @@ public final class StorageTrace implements RunListener {
         ring.observeDisks(new Disks(ring));
     }
 
+    private boolean isTraced(NodeId node) {
+        return nodes.isEmpty() || nodes.contains(node);
+    }
+
     private void add(Entry entry) {
         if (entry.at().compareTo(until) <= 0) {
             count++;
@@ -99,7 +103,7 @@ public final class StorageTrace implements RunListener {
 
         @Override
         public void opened(NodeId node, StorageEngine engine, SimulatedDisk disk) {
-            if (nodes.isEmpty() || nodes.contains(node)) {
+            if (isTraced(node)) {
                 engines.put(node, engine);
                 EngineEvents.observe(engine, (component, event, detail) -> {
                     if (engines.get(node) == engine) {
@@ -121,7 +125,7 @@ public final class StorageTrace implements RunListener {
 
         @Override
         public void erased(NodeId node) {
-            if (nodes.isEmpty() || nodes.contains(node)) {
+            if (isTraced(node)) {
                 add(new Entry(
                         ring.now(), node, EngineEvents.ENGINE, "erase", "the disk is replaced with an empty one"));
             }

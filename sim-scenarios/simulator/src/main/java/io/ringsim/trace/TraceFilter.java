@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Selects the messages of the nodes, sessions, keys and message types that the user has named. */
@@ -47,7 +46,7 @@ final class TraceFilter {
         this.run = run;
         this.nodes = nodes;
         this.runKeys = runKeys;
-        subjects.forEach(this::add);
+        subjects.forEach(this::addSubject);
     }
 
     boolean matches(Sent sent) {
@@ -80,47 +79,47 @@ final class TraceFilter {
                 && matches(sent);
     }
 
-    private void add(String subject) {
+    private void addSubject(String subject) {
         var node = nodes.stream()
                 .filter(candidate -> candidate.value().equals(subject))
                 .findFirst();
-        var name = SESSION.matcher(subject);
+        var sessionName = SESSION.matcher(subject);
         var type = Verb.named(subject);
         if (node.isPresent()) {
             namedNodes.add(node.get());
             conditions.add(sent -> sent.from().equals(node.get()) || sent.to().equals(node.get()));
-        } else if (name.matches()) {
-            conditions.add(session(subject, name));
+        } else if (sessionName.matches()) {
+            addSession(subject, Integer.parseInt(sessionName.group(1)), Integer.parseInt(sessionName.group(2)));
         } else if (type.isPresent()) {
             types.add(type.get());
         } else {
-            var named = runKeys.find(subject).orElseThrow(() -> unknown(subject));
-            key = Optional.of(named);
-            conditions.add(
-                    sent -> Components.concerns(sent.message(), named) || Components.concerns(sent.request(), named));
+            var namedKey = runKeys.find(subject).orElseThrow(() -> unknownSubject(subject));
+            key = Optional.of(namedKey);
+            conditions.add(sent ->
+                    Components.concerns(sent.message(), namedKey) || Components.concerns(sent.request(), namedKey));
         }
     }
 
-    /** Matches the messages of the sessions that can be the named one. */
-    private Predicate<Sent> session(String subject, Matcher name) {
-        int operation = Integer.parseInt(name.group(1));
-        int number = Integer.parseInt(name.group(2));
-        if (!sessions().contains("op" + operation + "-s" + number)) {
+    /** Restricts the filter to the messages of the sessions that can be the named one. Both numbers start at 1. */
+    private void addSession(String subject, int operationNumber, int sessionNumber) {
+        var names = sessionNames();
+        if (!names.contains("op" + operationNumber + "-s" + sessionNumber)) {
             throw BadInputException.in(
                     subject,
                     "this run has no such session",
-                    sessions().isEmpty() ? "no operation streamed" : "use one of " + String.join(", ", sessions()));
+                    names.isEmpty() ? "no operation streamed" : "use one of " + String.join(", ", names));
         }
         if (session.isPresent()) {
             throw BadInputException.in(subject, "a message belongs to only one session", "trace one session at a time");
         }
-        var choice = new SessionChoice(run.operations().get(operation - 1), number - 1);
+
+        var choice = new SessionChoice(run.operations().get(operationNumber - 1), sessionNumber - 1);
         session = Optional.of(choice);
-        return sent -> sent.message() instanceof StreamMessage stream
-                && choice.isCandidate(stream.session(), sent.from(), sent.to());
+        conditions.add(sent -> sent.message() instanceof StreamMessage stream
+                && choice.isCandidate(stream.session(), sent.from(), sent.to()));
     }
 
-    private List<String> sessions() {
+    private List<String> sessionNames() {
         var names = new ArrayList<String>();
         for (int operation = 0; operation < run.operations().size(); operation++) {
             for (int i = 0; i < run.operations().get(operation).sessions().size(); i++) {
@@ -130,17 +129,17 @@ final class TraceFilter {
         return names;
     }
 
-    private BadInputException unknown(String subject) {
-        var names = nodes.stream().map(NodeId::value).toList();
-        var validSubjects = new ArrayList<>(names);
+    private BadInputException unknownSubject(String subject) {
+        var nodeNames = nodes.stream().map(NodeId::value).toList();
+        var sessionNames = sessionNames();
+        var validSubjects = new ArrayList<>(nodeNames);
         validSubjects.addAll(Verb.names());
-        validSubjects.addAll(sessions());
+        validSubjects.addAll(sessionNames);
         validSubjects.addAll(runKeys.names());
-        String choices = "use a node (" + new Abbreviations(false).list(names, ", ", name -> name) + "), "
+
+        String choices = "use a node (" + new Abbreviations(false).list(nodeNames, ", ", name -> name) + "), "
                 + (runKeys.names().isEmpty() ? "" : "a key (such as " + runKeys.examples() + "), ")
-                + (sessions().isEmpty()
-                        ? ""
-                        : "a session (such as " + sessions().get(0) + "), ")
+                + (sessionNames.isEmpty() ? "" : "a session (such as " + sessionNames.get(0) + "), ")
                 + "or a message type (such as MUTATION, PAXOS_PROPOSE or FILE)";
         return BadInputException.in(
                 subject,

@@ -46,11 +46,14 @@ import java.util.stream.Stream;
  */
 final class WireMessageText {
     /** The components that only route a message or model its size. */
-    private static final List<String> PLUMBING = List.of("id", "session", "wireBytes");
+    private static final List<String> HIDDEN_COMPONENTS = List.of("id", "session", "wireBytes");
 
+    /** The formats by type. The first one that fits a value applies, so a subtype is registered before its supertype. */
     private final Map<Class<?>, Function<Object, String>> formats = new LinkedHashMap<>();
+
     private final Abbreviations abbreviations;
     private final DataText data;
+    private final Set<Context> context;
 
     /** The aspects of a trace that change the format of its messages. */
     enum Context {
@@ -62,27 +65,25 @@ final class WireMessageText {
         SHARED_CONNECTION
     }
 
-    private final Set<Context> context;
-
     /**
      * Creates a formatter.
      *
-     * @param began the wall-clock time at the start of the run
+     * @param runStart the wall-clock time at the start of the run
      * @param focus the key that no abbreviation may hide
      */
-    WireMessageText(Instant began, Abbreviations abbreviations, Optional<Key> focus) {
-        this(began, abbreviations, focus, EnumSet.noneOf(Context.class));
+    WireMessageText(Instant runStart, Abbreviations abbreviations, Optional<Key> focus) {
+        this(runStart, abbreviations, focus, EnumSet.noneOf(Context.class));
     }
 
-    WireMessageText(Instant began, Abbreviations abbreviations, Optional<Key> focus, Set<Context> context) {
+    WireMessageText(Instant runStart, Abbreviations abbreviations, Optional<Key> focus, Set<Context> context) {
         this.context = context;
         this.abbreviations = abbreviations;
-        this.data = new DataText(began, abbreviations);
-        addValues();
-        addStorage(focus);
-        addPaxos();
-        addStreaming();
-        addMembership();
+        this.data = new DataText(runStart, abbreviations);
+        registerValues();
+        registerStorage(focus);
+        registerPaxos();
+        registerStreaming();
+        registerMembership();
     }
 
     /**
@@ -92,7 +93,7 @@ final class WireMessageText {
      * @param request the request, if the message is a response
      */
     String of(Object message, Optional<WireMessage> request) {
-        String body = format(message).orElseGet(() -> message instanceof Record whole ? components(whole) : "");
+        String body = format(message).orElseGet(() -> message instanceof Record composite ? components(composite) : "");
         if (!(message instanceof StreamMessage stream)) {
             return join(": ", request.map(this::subject).orElse(""), body);
         }
@@ -130,53 +131,58 @@ final class WireMessageText {
                 .collect(Collectors.joining(", "));
     }
 
-    private void addValues() {
+    private void registerValues() {
         Stream.of(NodeId.class, Token.class, TokenRange.class, TableId.class, Transfer.class)
-                .forEach(type -> add(type, Object::toString));
-        add(Key.class, DataLocation::name);
-        add(Bytes.class, data::value);
-        add(Mutation.class, data::mutation);
-        add(Partition.class, data::partition);
-        add(PartitionQuery.class, data::query);
-        add(RangeQuery.class, data::query);
-        add(KeyspaceRanges.class, owned -> owned.keyspace() + " " + counted(owned.ranges(), "range"));
-        add(ClusterMetadata.class, Object::toString);
-        add(WriteOutcome.Written.class, written -> "applied by " + value(written.replicas()));
-        add(WriteOutcome.class, Object::toString);
+                .forEach(type -> register(type, Object::toString));
+        register(Key.class, DataLocation::name);
+        register(Bytes.class, data::value);
+        register(Mutation.class, data::mutation);
+        register(Partition.class, data::partition);
+        register(PartitionQuery.class, data::query);
+        register(RangeQuery.class, data::query);
+        register(
+                KeyspaceRanges.class,
+                keyspaceRanges -> keyspaceRanges.keyspace() + " " + countAndList(keyspaceRanges.ranges(), "range"));
+        register(ClusterMetadata.class, Object::toString);
+        register(WriteOutcome.Written.class, written -> "applied by " + value(written.replicas()));
+        register(WriteOutcome.class, Object::toString);
     }
 
-    private void addStorage(Optional<Key> focus) {
-        add(StorageMessage.Mutate.class, mutate -> value(mutate.mutation()));
-        add(StorageMessage.Mutated.class, any -> "applied");
-        add(StorageMessage.HintStored.class, stored -> "for " + stored.replica());
-        add(StorageMessage.Hint.class, hint -> "for " + hint.replica() + ", " + value(hint.write()));
-        add(StorageMessage.Read.class, read -> value(read.query()));
-        add(StorageMessage.Rows.class, rows -> value(rows.partition()));
-        add(StorageMessage.ReadRange.class, read -> value(read.query()));
-        add(StorageMessage.Page.class, page -> data.page(page.page(), focus));
-        add(StorageMessage.Refused.class, refused -> "refused: " + refused.reason());
-        add(StorageMessage.StoreBatch.class, batch -> abbreviations.list(batch.writes(), " | ", this::value));
-        add(StorageMessage.BatchStored.class, any -> "batch stored");
-        add(StorageMessage.RemoveBatch.class, any -> "batch complete");
-        add(StorageMessage.CounterMutation.class, count -> "at " + count.level() + ", add to " + value(count.steps()));
-        add(StorageMessage.CounterResponse.class, response -> value(response.outcome()));
-        add(StorageMessage.Stamped.class, stamped -> value(stamped.message()) + " (epoch " + stamped.epoch() + ")");
-        add(StorageMessage.Traced.class, traced -> value(traced.message()) + " (traced)");
+    private void registerStorage(Optional<Key> focus) {
+        register(StorageMessage.Mutate.class, mutate -> value(mutate.mutation()));
+        register(StorageMessage.Mutated.class, any -> "applied");
+        register(StorageMessage.HintStored.class, stored -> "for " + stored.replica());
+        register(StorageMessage.Hint.class, hint -> "for " + hint.replica() + ", " + value(hint.write()));
+        register(StorageMessage.Read.class, read -> value(read.query()));
+        register(StorageMessage.Rows.class, rows -> value(rows.partition()));
+        register(StorageMessage.ReadRange.class, read -> value(read.query()));
+        register(StorageMessage.Page.class, page -> data.page(page.page(), focus));
+        register(StorageMessage.Refused.class, refused -> "refused: " + refused.reason());
+        register(StorageMessage.StoreBatch.class, batch -> abbreviations.list(batch.writes(), " | ", this::value));
+        register(StorageMessage.BatchStored.class, any -> "batch stored");
+        register(StorageMessage.RemoveBatch.class, any -> "batch complete");
+        register(
+                StorageMessage.CounterMutation.class,
+                count -> "at " + count.level() + ", add to " + value(count.steps()));
+        register(StorageMessage.CounterResponse.class, response -> value(response.outcome()));
+        register(
+                StorageMessage.Stamped.class, stamped -> value(stamped.message()) + " (epoch " + stamped.epoch() + ")");
+        register(StorageMessage.Traced.class, traced -> value(traced.message()) + " (traced)");
     }
 
-    private void addPaxos() {
-        add(Ballot.class, ballot -> data.timestamp(ballot.micros()) + "/" + ballot.coordinator());
-        add(Proposal.class, this::proposal);
-        add(StorageMessage.Prepare.class, prepare -> subject(prepare) + ": ballot " + value(prepare.ballot()));
-        add(StorageMessage.Propose.class, propose -> subject(propose) + ": " + value(propose.proposal()));
-        add(StorageMessage.Commit.class, commit -> subject(commit) + ": " + value(commit.proposal()));
-        add(StorageMessage.Promised.class, this::promise);
-        add(
+    private void registerPaxos() {
+        register(Ballot.class, ballot -> data.timestamp(ballot.micros()) + "/" + ballot.coordinator());
+        register(Proposal.class, this::proposal);
+        register(StorageMessage.Prepare.class, prepare -> subject(prepare) + ": ballot " + value(prepare.ballot()));
+        register(StorageMessage.Propose.class, propose -> subject(propose) + ": " + value(propose.proposal()));
+        register(StorageMessage.Commit.class, commit -> subject(commit) + ": " + value(commit.proposal()));
+        register(StorageMessage.Promised.class, this::promise);
+        register(
                 StorageMessage.Accepted.class,
                 accepted -> accepted.granted()
                         ? "accepted ballot " + value(accepted.ballot())
                         : rejection(accepted.ballot(), accepted.promised()));
-        add(StorageMessage.Committed.class, committed -> "committed ballot " + value(committed.ballot()));
+        register(StorageMessage.Committed.class, committed -> "committed ballot " + value(committed.ballot()));
     }
 
     private String proposal(Proposal<?> proposal) {
@@ -203,36 +209,38 @@ final class WireMessageText {
         return join(", ", "rejected ballot " + value(ballot), labelled("has promised", value(promised)));
     }
 
-    private void addStreaming() {
-        add(
+    private void registerStreaming() {
+        register(
                 StreamMessage.Summary.class,
                 summary -> summary.table() + " " + Amounts.count(summary.files(), "file") + " of "
                         + Amounts.bytes(summary.bytes()) + " in total");
-        add(StreamMessage.StreamInit.class, init -> init.operation() + ", " + connection(init));
-        add(StreamMessage.Prepare.class, prepare -> offer(prepare.requests(), prepare.summaries()));
-        add(StreamMessage.PrepareSyn.class, prepare -> offer(prepare.requests(), prepare.summaries()));
-        add(StreamMessage.PrepareSynAck.class, prepare -> offer(List.of(), prepare.summaries()));
-        add(StreamMessage.StreamRequest.class, ask -> ask.operation() + ", " + offer(ask.requests(), ask.summaries()));
-        add(
+        register(StreamMessage.StreamInit.class, init -> init.operation() + ", " + connection(init));
+        register(StreamMessage.Prepare.class, prepare -> offer(prepare.requests(), prepare.summaries()));
+        register(StreamMessage.PrepareSyn.class, prepare -> offer(prepare.requests(), prepare.summaries()));
+        register(StreamMessage.PrepareSynAck.class, prepare -> offer(List.of(), prepare.summaries()));
+        register(
+                StreamMessage.StreamRequest.class,
+                request -> request.operation() + ", " + offer(request.requests(), request.summaries()));
+        register(
                 StreamMessage.StreamInitiate.class,
                 offer -> offer.operation() + ", " + offer(List.of(), offer.summaries()));
-        add(
+        register(
                 StreamMessage.File.class,
                 file -> file(file.table(), file.sequence(), file.offset()) + ", SSTable "
                         + file.header().sstable() + ", "
                         + Amounts.bytes(file.header().bytes()) + " in "
-                        + counted(file.header().sections(), "range"));
-        add(
+                        + countAndList(file.header().sections(), "range"));
+        register(
                 StreamMessage.Chunk.class,
                 chunk -> file(chunk.table(), chunk.sequence(), chunk.offset()) + ", " + Amounts.bytes(chunk.length())
                         + (chunk.corrupt() ? ", corrupt" : ""));
-        add(StreamMessage.Received.class, received -> file(received.table(), received.sequence(), 0));
-        add(StreamMessage.Retry.class, retry -> file(retry.table(), retry.sequence(), retry.offset()));
-        add(
+        register(StreamMessage.Received.class, received -> file(received.table(), received.sequence(), 0));
+        register(StreamMessage.Retry.class, retry -> file(retry.table(), retry.sequence(), retry.offset()));
+        register(
                 StreamMessage.StreamFinished.class,
                 end -> (end.again() ? "resend " : "received ") + file(end.table(), end.sequence(), end.offset()));
-        add(StreamMessage.Credit.class, credit -> Amounts.bytes(credit.bytes()));
-        add(StreamMessage.SessionFailed.class, StreamMessage.SessionFailed::reason);
+        register(StreamMessage.Credit.class, credit -> Amounts.bytes(credit.bytes()));
+        register(StreamMessage.SessionFailed.class, StreamMessage.SessionFailed::reason);
     }
 
     private String connection(StreamMessage.StreamInit init) {
@@ -260,9 +268,9 @@ final class WireMessageText {
         return table + " file " + sequence + (offset == 0 ? "" : " from byte " + Amounts.count(offset));
     }
 
-    private void addMembership() {
-        add(Endpoint.class, endpoint -> endpoint(endpoint, endpoint.version(), List.of()));
-        add(
+    private void registerMembership() {
+        register(Endpoint.class, endpoint -> endpoint(endpoint, endpoint.version(), List.of()));
+        register(
                 AnnouncedState.class,
                 state -> endpoint(
                         state.endpoint(),
@@ -270,8 +278,8 @@ final class WireMessageText {
                         state.unreachable().stream()
                                 .map(AnnouncedState.UnreachablePeer::peer)
                                 .toList()));
-        add(MembershipDigest.class, digest -> "of " + Amounts.bytes(digest.bytes()));
-        add(DecodedGossip.class, this::gossip);
+        register(MembershipDigest.class, digest -> "of " + Amounts.bytes(digest.bytes()));
+        register(DecodedGossip.class, this::gossip);
     }
 
     private String gossip(DecodedGossip gossip) {
@@ -321,37 +329,39 @@ final class WireMessageText {
     }
 
     private String value(Object value) {
-        return format(value).orElseGet(() -> {
-            if (value instanceof Optional<?> optional) {
-                return optional.map(this::value).orElse("");
-            } else if (value instanceof Collection<?> items) {
-                return abbreviations.list(items, ", ", this::value);
-            } else if (value instanceof Map<?, ?> map) {
-                return abbreviations.list(
-                        map.entrySet(), ", ", entry -> value(entry.getKey()) + "=" + value(entry.getValue()));
-            }
-            return value instanceof Record whole ? "(" + components(whole) + ")" : value.toString();
-        });
+        return format(value).orElseGet(() -> defaultText(value));
+    }
+
+    private String defaultText(Object value) {
+        if (value instanceof Optional<?> optional) {
+            return optional.map(this::value).orElse("");
+        } else if (value instanceof Collection<?> items) {
+            return abbreviations.list(items, ", ", this::value);
+        } else if (value instanceof Map<?, ?> map) {
+            return abbreviations.list(
+                    map.entrySet(), ", ", entry -> value(entry.getKey()) + "=" + value(entry.getValue()));
+        }
+        return value instanceof Record composite ? "(" + components(composite) + ")" : value.toString();
     }
 
     /** Lists the components as {@code name value}. A flag is its name if it is set, and an empty value is left out. */
-    private String components(Record whole) {
+    private String components(Record composite) {
         var parts = new ArrayList<String>();
-        Components.of(whole).forEach((name, value) -> {
+        Components.of(composite).forEach((name, value) -> {
             String words =
                     name.replaceAll("([A-Z])", " $1").toLowerCase(Locale.ROOT).replaceFirst("^is ", "");
             if (value instanceof Boolean isSet) {
                 parts.add(isSet ? words : "");
             } else if (value instanceof TableId || value instanceof KeyspaceRanges) {
                 parts.add(value(value));
-            } else if (!(whole instanceof WireMessage && PLUMBING.contains(name))) {
+            } else if (!(composite instanceof WireMessage && HIDDEN_COMPONENTS.contains(name))) {
                 parts.add(labelled(words, value(value)));
             }
         });
         return join("; ", parts.toArray(String[]::new));
     }
 
-    private String counted(List<?> items, String noun) {
+    private String countAndList(List<?> items, String noun) {
         return join(" ", Amounts.count(items.size(), noun), value(items));
     }
 
@@ -362,7 +372,7 @@ final class WireMessageText {
                 .map(format -> format.getValue().apply(value));
     }
 
-    private <T> void add(Class<T> type, Function<T, String> format) {
+    private <T> void register(Class<T> type, Function<T, String> format) {
         formats.put(type, value -> format.apply(type.cast(value)));
     }
 

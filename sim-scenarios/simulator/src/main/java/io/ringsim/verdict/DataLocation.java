@@ -63,12 +63,12 @@ public record DataLocation(
             return new Finding(text, Optional.of(key), List.of());
         }
 
-        /** Returns the finding for the parts of some ranges that are outside the others. */
-        public static Finding of(String text, Coverage ranges, Coverage others) {
-            var outside = ranges.ranges().stream()
-                    .flatMap(range -> range.subtract(others.ranges()).stream())
+        /** Returns the finding for the parts of some ranges that are outside the excluded ones. */
+        public static Finding of(String text, Coverage ranges, Coverage excluded) {
+            var remainingRanges = ranges.ranges().stream()
+                    .flatMap(range -> range.subtract(excluded.ranges()).stream())
                     .toList();
-            return new Finding(text, Optional.empty(), outside);
+            return new Finding(text, Optional.empty(), remainingRanges);
         }
     }
 
@@ -93,10 +93,11 @@ public record DataLocation(
 
     /** Returns a copy that also says that one of the nodes, if there are any, should have sent the data to a replica. */
     public DataLocation sentBy(List<NodeId> from, NodeId to) {
-        var others = from.stream().filter(node -> !node.equals(to)).distinct().toList();
+        var otherNodes =
+                from.stream().filter(node -> !node.equals(to)).distinct().toList();
         var allSenders = new ArrayList<>(senders);
-        if (!others.isEmpty()) {
-            allSenders.add(new Sender(others, to));
+        if (!otherNodes.isEmpty()) {
+            allSenders.add(new Sender(otherNodes, to));
         }
         return new DataLocation(table, key, token, range, replicas, allSenders);
     }
@@ -115,7 +116,9 @@ public record DataLocation(
     public String describe() {
         return key.map(name -> "key " + name + " of ").orElse("table ") + table + ", token " + token + ", range "
                 + rangeText() + ", replicas " + (replicas.isEmpty() ? "none" : join(replicas, ", "))
-                + senders.stream().map(sender -> "; " + sender + role(sender)).collect(Collectors.joining());
+                + senders.stream()
+                        .map(sender -> "; " + sender + roleNote(sender))
+                        .collect(Collectors.joining());
     }
 
     @Override
@@ -128,7 +131,7 @@ public record DataLocation(
     }
 
     /** Explains a sender that is missing from the list of replicas. */
-    private String role(Sender sender) {
+    private String roleNote(Sender sender) {
         return sender.from().stream().anyMatch(replicas::contains) ? "" : ", as a former replica or the coordinator";
     }
 
@@ -143,7 +146,7 @@ public record DataLocation(
     /** Returns the name of a key in messages: its text if that is printable ASCII, else {@code 0x} and its bytes. */
     public static String name(Key key) {
         var text = key.bytes().toUtf8();
-        return text.chars().allMatch(c -> c > ' ' && c < 127)
+        return text.chars().allMatch(c -> c > ' ' && c <= '~')
                 ? text
                 : "0x" + key.bytes().toHex();
     }

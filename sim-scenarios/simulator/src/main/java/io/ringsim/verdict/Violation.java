@@ -50,8 +50,8 @@ public record Violation(
     /** Returns the violation for the root cause of an exception. Its place is the topmost RingSim stack frame. */
     public static Violation thrown(Throwable failure) {
         var root = failure;
-        for (var deeper = failure.getCause(); deeper != null; deeper = deeper.getCause()) {
-            root = deeper;
+        for (var nextCause = failure.getCause(); nextCause != null; nextCause = nextCause.getCause()) {
+            root = nextCause;
         }
         var place = Stream.of(root.getStackTrace())
                 .filter(frame -> frame.getClassName().startsWith("io.ringsim."))
@@ -63,8 +63,8 @@ public record Violation(
                 .withCause(place);
     }
 
-    public Violation withKind(ViolationKind other) {
-        return new Violation(other, subject, cause, nodes, requests, keys, epochs, location, message);
+    public Violation withKind(ViolationKind newKind) {
+        return new Violation(newKind, subject, cause, nodes, requests, keys, epochs, location, message);
     }
 
     public Violation withSubject(String name) {
@@ -75,16 +75,16 @@ public record Violation(
         return new Violation(kind, subject, name, nodes, requests, keys, epochs, location, message);
     }
 
-    public Violation withRequests(List<RequestRef> named) {
-        return new Violation(kind, subject, cause, nodes, named, keys, epochs, location, message);
+    public Violation withRequests(List<RequestRef> newRequests) {
+        return new Violation(kind, subject, cause, nodes, newRequests, keys, epochs, location, message);
     }
 
-    public Violation withKeys(List<String> names) {
-        return new Violation(kind, subject, cause, nodes, requests, names, epochs, location, message);
+    public Violation withKeys(List<String> newKeys) {
+        return new Violation(kind, subject, cause, nodes, requests, newKeys, epochs, location, message);
     }
 
-    public Violation withEpochs(Long... entries) {
-        return new Violation(kind, subject, cause, nodes, requests, keys, List.of(entries), location, message);
+    public Violation withEpochs(Long... newEpochs) {
+        return new Violation(kind, subject, cause, nodes, requests, keys, List.of(newEpochs), location, message);
     }
 
     public Violation withMessage(String text) {
@@ -117,7 +117,8 @@ public record Violation(
     /** Returns the headline, the message, and the name of the check that found the violation, if a check did. */
     public String describe(Optional<String> check) {
         boolean needsRepair = kind == ViolationKind.WRITE_NOT_DELIVERED && !cause.isEmpty();
-        boolean messageHasHeadline = kind == ViolationKind.OPERATION_OUTCOME; // bootstrap n5 failed: ...
+        // Such a message starts with, for example, "bootstrap n5 failed: ".
+        boolean messageHasHeadline = kind == ViolationKind.OPERATION_OUTCOME;
         return (messageHasHeadline ? "" : headline() + ": ")
                 + (needsRepair ? cause + ", so " + nodes.get(0) + " needs a repair" : message)
                 + check.map(name -> " (check: " + name + ")").orElse("");

@@ -26,7 +26,7 @@ public record Warning(
     public static final Comparator<Warning> BY_RANK =
             Comparator.comparing(Warning::kind).thenComparingDouble(warning -> -warning.severity);
 
-    private static final int NODES_NAMED = 6;
+    private static final int MAX_NAMED_NODES = 6;
 
     /** The identity of the warnings that are merged. */
     public record Group(WarningKind kind, String subject) {}
@@ -67,22 +67,24 @@ public record Warning(
         var groups = warnings.stream()
                 .sorted(BY_RANK)
                 .collect(Collectors.groupingBy(Warning::group, LinkedHashMap::new, Collectors.toList()));
-        return groups.values().stream().map(Warning::merged).toList();
+        return groups.values().stream().map(Warning::merge).toList();
     }
 
-    private static Warning merged(List<Warning> group) {
+    private static Warning merge(List<Warning> group) {
         var worst = group.get(0);
         var nodes = group.stream()
                 .flatMap(warning -> warning.nodes.stream())
                 .distinct()
                 .toList();
-        var others = nodes.stream()
+        var otherNodeNames = nodes.stream()
                 .filter(node -> !worst.nodes.contains(node))
                 .sorted()
                 .map(NodeId::value)
                 .toList();
-        var names = others.size() > NODES_NAMED ? others.size() + " other nodes" : String.join(", ", others);
-        return others.isEmpty()
+        var names = otherNodeNames.size() > MAX_NAMED_NODES
+                ? otherNodeNames.size() + " other nodes"
+                : String.join(", ", otherNodeNames);
+        return otherNodeNames.isEmpty()
                 ? worst
                 : worst.withNodes(nodes).withMessage(worst.message + " (likewise " + names + ")");
     }

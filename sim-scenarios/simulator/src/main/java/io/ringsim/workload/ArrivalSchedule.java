@@ -20,7 +20,10 @@ final class ArrivalSchedule {
     private final double intervalNanos;
     private final Randomness random;
     private final Duration start;
+
+    /** The index of the next interval; with fixed arrivals, each interval has exactly one. */
     private long slots;
+
     private boolean isPaused;
     private Optional<Duration> next;
     private Optional<Duration> end = Optional.empty();
@@ -38,15 +41,15 @@ final class ArrivalSchedule {
         this.intervalNanos = intervalSeconds * 1e9;
         this.random = random;
         this.start = start;
-        this.next = after(start);
+        this.next = drawArrivalAfter(start);
     }
 
-    private Optional<Duration> after(Duration previous) {
-        var since = previous.minus(start);
+    private Optional<Duration> drawArrivalAfter(Duration previous) {
+        var elapsed = previous.minus(start);
         var offset = switch (arrivals) {
             case FIXED -> rate.advance(Duration.ZERO, intervalNanos * (slots++ + random.nextDouble()));
-            case POISSON -> rate.advance(since, intervalNanos * random.nextExponential());
-            case CLOSED -> rate.advance(since, intervalNanos * 2 * random.nextDouble());
+            case POISSON -> rate.advance(elapsed, intervalNanos * random.nextExponential());
+            case CLOSED -> rate.advance(elapsed, intervalNanos * 2 * random.nextDouble());
         };
         return offset.map(start::plus);
     }
@@ -64,7 +67,7 @@ final class ArrivalSchedule {
     /** Removes the next arrival, and returns its time. */
     Duration take() {
         var arrival = next.orElseThrow();
-        next = arrivals == Workload.Arrivals.CLOSED ? Optional.empty() : after(arrival);
+        next = arrivals == Workload.Arrivals.CLOSED ? Optional.empty() : drawArrivalAfter(arrival);
         return arrival;
     }
 
@@ -72,7 +75,7 @@ final class ArrivalSchedule {
     void completed(MeasuredRequest request) {
         if (arrivals == Workload.Arrivals.CLOSED) {
             var earliest = request.ended().plus(request.isSuccess() ? Duration.ZERO : BACKOFF);
-            next = after(request.ended()).map(time -> Collections.max(List.of(earliest, time)));
+            next = drawArrivalAfter(request.ended()).map(time -> Collections.max(List.of(earliest, time)));
         }
     }
 
@@ -87,7 +90,7 @@ final class ArrivalSchedule {
         double slotsSoFar = rate.requestsBy(now.minus(start)) / rate.peak() * 1e9 / intervalNanos;
         slots = Math.max(slots, (long) slotsSoFar);
         while (next.isPresent() && next.get().compareTo(now) < 0) {
-            next = after(now);
+            next = drawArrivalAfter(now);
         }
     }
 

@@ -24,28 +24,29 @@ final class ClientSession {
     private final Clients.Setup setup;
     private final ClientPolicy policy;
     private final boolean isForFinalReads;
-    private final Randomness firstNode;
-    private final Randomness otherNodes;
+    private final Randomness firstNodeRandom;
+    private final Randomness shuffleRandom;
     private final Map<NodeId, Integer> inFlight = new HashMap<>();
 
     ClientSession(Clients.Setup setup, boolean isForFinalReads, Randomness random) {
         this.setup = setup;
         this.policy = isForFinalReads ? FINAL_READS : setup.workload().policy();
         this.isForFinalReads = isForFinalReads;
-        this.firstNode = random;
-        this.otherNodes = random.fork("query plans");
+        this.firstNodeRandom = random;
+        this.shuffleRandom = random.fork("query plans");
     }
 
-    private Map<NodeId, Contact> connected(Optional<String> localDatacenter) {
-        var connected = new LinkedHashMap<NodeId, Contact>();
+    private Map<NodeId, Contact> connectedNodes(Optional<String> localDatacenter) {
+        var connectedNodes = new LinkedHashMap<NodeId, Contact>();
         for (var contact : setup.handle().contacts()) {
-            if (contact.isConnected()
-                    && localDatacenter.map(contact.datacenter()::equals).orElse(true)
-                    && (policy.coordinators().isEmpty() || policy.coordinators().contains(contact.node()))) {
-                connected.put(contact.node(), contact);
+            boolean isLocal = localDatacenter.map(contact.datacenter()::equals).orElse(true);
+            boolean isAllowed =
+                    policy.coordinators().isEmpty() || policy.coordinators().contains(contact.node());
+            if (contact.isConnected() && isLocal && isAllowed) {
+                connectedNodes.put(contact.node(), contact);
             }
         }
-        return connected;
+        return connectedNodes;
     }
 
     /**
@@ -53,32 +54,40 @@ final class ClientSession {
      * connected. Equal keys give equal routes, so a write can take its timestamp from the clock of its coordinator.
      */
     Function<Optional<Key>, Optional<Route>> router() {
-        var connected =
-                connected(isForFinalReads ? Optional.empty() : setup.handle().datacenter());
-        if (connected.isEmpty()) {
+        var connectedNodes = connectedNodes(
+                isForFinalReads ? Optional.empty() : setup.handle().datacenter());
+        if (connectedNodes.isEmpty()) {
             return key -> Optional.empty();
         }
-        var shuffled = new ArrayList<>(connected.keySet());
+
+        var shuffled = new ArrayList<>(connectedNodes.keySet());
         // The caller's random numbers advance by one, whatever the size of the ring.
-        Collections.swap(shuffled, 0, firstNode.nextInt(shuffled.size()));
-        otherNodes.shuffle(shuffled.subList(1, shuffled.size()));
-        var control = connected.values().iterator().next();
+        Collections.swap(shuffled, 0, firstNodeRandom.nextInt(shuffled.size()));
+        shuffleRandom.shuffle(shuffled.subList(1, shuffled.size()));
+
+        // The driver takes its token map from one control connection.
+        var controlNode = connectedNodes.values().iterator().next();
         return key -> {
             var replicas = key.map(Key::token)
-                    .map(token -> control.replication().replicas(control.view().ring(), token));
-            return route(QueryPlan.of(policy, shuffled, replicas.orElse(List.of()), inFlight), connected);
+                    .map(token -> controlNode
+                            .replication()
+                            .replicas(controlNode.view().ring(), token));
+            return route(QueryPlan.of(policy, shuffled, replicas.orElse(List.of()), inFlight), connectedNodes);
         };
     }
 
     /** Returns the route of the attempt after a response, or empty if the request is not retried. */
     Optional<Route> retry(Route last, RequestListener.Outcome outcome, RequestType type) {
         boolean isIdempotent = type != RequestType.COUNTER && type != RequestType.CONDITIONAL;
-        return last.plan().after(outcome, isIdempotent).flatMap(next -> route(next, connected(Optional.empty())));
+        return last.plan().after(outcome, isIdempotent).flatMap(next -> route(next, connectedNodes(Optional.empty())));
     }
 
-    private static Optional<Route> route(QueryPlan plan, Map<NodeId, Contact> connected) {
-        var left = plan.skipping(node -> !connected.containsKey(node));
-        return left.nodes().stream().findFirst().map(connected::get).map(first -> new Route(first, left));
+    private static Optional<Route> route(QueryPlan plan, Map<NodeId, Contact> connectedNodes) {
+        var remainingPlan = plan.skipping(node -> !connectedNodes.containsKey(node));
+        return remainingPlan.nodes().stream()
+                .findFirst()
+                .map(connectedNodes::get)
+                .map(first -> new Route(first, remainingPlan));
     }
 
     /** Changes the number of requests that a coordinator has not answered. */

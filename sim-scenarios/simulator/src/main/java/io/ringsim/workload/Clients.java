@@ -115,13 +115,15 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
     private final Setup setup;
     private final TimerScheduler<Command> timers;
     private final TableRequests table;
-    private final List<ActorRef<WorkloadClient.Command>> running = new ArrayList<>();
+    private final List<ActorRef<WorkloadClient.Command>> mainClients = new ArrayList<>();
     private final List<ActorRef<SideClients.Command>> sideClients = new ArrayList<>();
-    private int left;
+
+    /** Whether the final reads follow once the clients have stopped. */
     private boolean isFinishing;
-    private boolean isEnding;
-    private boolean readsLast;
-    private final List<MeasuredRequest> uncounted = new ArrayList<>();
+
+    private boolean isStopping;
+    private boolean isInFinalReads;
+    private final List<MeasuredRequest> uncountedRequests = new ArrayList<>();
     private Duration countedAt;
 
     private Clients(ActorContext<Command> context, TimerScheduler<Command> timers, Setup setup) {
@@ -134,7 +136,8 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
         var keys = table.keys();
         var shares = workload.keys().cumulative(keys.size());
         var clock = Clock.of(context.getSystem());
-        start(client ->
+
+        startMainClients(client ->
                 new RandomRequests(workload, client, shares, setup.random().fork("requests " + client), clock));
         setup.sides().forEach(this::startSideClients);
         timers.startTimerWithFixedDelay(Count.INSTANCE, COUNTING);
@@ -149,34 +152,34 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
         return Clock.of(getContext().getSystem()).now().minus(setup.begin());
     }
 
-    private ArrivalSchedule schedule(int client) {
+    private ArrivalSchedule newSchedule(int client) {
         var workload = setup.workload();
         var random = setup.random().fork("arrivals " + client);
-        return readsLast || workload.rate().peak() == 0
-                ? new ArrivalSchedule(0, random, now())
-                : new ArrivalSchedule(
-                        workload.arrivals(),
-                        workload.rate(),
-                        workload.clients() / workload.rate().peak(),
-                        random,
-                        now());
+        if (isInFinalReads || workload.rate().peak() == 0) {
+            return new ArrivalSchedule(0, random, now());
+        }
+        double intervalSeconds = workload.clients() / workload.rate().peak();
+        return new ArrivalSchedule(workload.arrivals(), workload.rate(), intervalSeconds, random, now());
     }
 
-    private void start(IntFunction<RequestSource> requests) {
-        running.clear();
+    private void startMainClients(IntFunction<RequestSource> requests) {
+        mainClients.clear();
         for (int client = 1; client <= setup.workload().clients(); client++) {
-            var started = getContext()
+            var child = getContext()
                     .spawnAnonymous(WorkloadClient.create(new WorkloadClient.Setup(
                             client,
                             setup,
                             requests.apply(client),
-                            schedule(client),
-                            setup.random().fork((readsLast ? "last contacts " : "contacts ") + client),
+                            newSchedule(client),
+                            setup.random().fork((isInFinalReads ? "last contacts " : "contacts ") + client),
                             getContext().getSelf())));
-            getContext().watch(started);
-            running.add(started);
+            getContext().watch(child);
+            mainClients.add(child);
         }
-        left = running.size();
+    }
+
+    private boolean hasClients() {
+        return !mainClients.isEmpty() || !sideClients.isEmpty();
     }
 
     @Override
@@ -210,17 +213,17 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
     }
 
     private Behavior<Command> onDisconnected(Disconnected closed) {
-        running.forEach(client -> client.tell(new WorkloadClient.Disconnected(closed.node())));
+        mainClients.forEach(client -> client.tell(new WorkloadClient.Disconnected(closed.node())));
         sideClients.forEach(client -> client.tell(new SideClients.Disconnected(closed.node())));
         return this;
     }
 
     private Behavior<Command> onCompleted(MeasuredRequest request) {
-        setup.handle().completed(request, readsLast);
-        if (!readsLast) {
-            uncounted.add(request);
+        setup.handle().completed(request, isInFinalReads);
+        if (!isInFinalReads) {
+            uncountedRequests.add(request);
         }
-        if (!isEnding) {
+        if (!isStopping) {
             setup.handle()
                     .sampling()
                     .flatMap(sampling -> sampling.onCompleted(request))
@@ -230,27 +233,27 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
     }
 
     private void pause(Duration length) {
-        running.forEach(client -> client.tell(WorkloadClient.Sampling.PAUSE));
+        mainClients.forEach(client -> client.tell(WorkloadClient.Sampling.PAUSE));
         timers.startSingleTimer(Resume.INSTANCE, length);
     }
 
     private Behavior<Command> onResume() {
         setup.handle().sampling().filter(RequestSampling::isPaused).ifPresent(sampling -> {
-            uncounted.addAll(setup.handle().estimate());
+            uncountedRequests.addAll(setup.handle().estimate());
             sampling.beginBurst();
             timers.cancel(Resume.INSTANCE);
             countAtNextMultipleOf(COUNTING);
-            running.forEach(client -> client.tell(WorkloadClient.Sampling.RESUME));
+            mainClients.forEach(client -> client.tell(WorkloadClient.Sampling.RESUME));
         });
         return this;
     }
 
     private Behavior<Command> onCount() {
-        uncounted.addAll(setup.handle().estimate());
-        if (!uncounted.isEmpty()) {
-            setup.handle().onEvent(new Counted(now().minus(countedAt), List.copyOf(uncounted)));
+        uncountedRequests.addAll(setup.handle().estimate());
+        if (!uncountedRequests.isEmpty()) {
+            setup.handle().onEvent(new Counted(now().minus(countedAt), List.copyOf(uncountedRequests)));
         }
-        uncounted.clear();
+        uncountedRequests.clear();
         countedAt = now();
         if (setup.handle().sampling().filter(RequestSampling::isPaused).isPresent()) {
             long merged = Long.highestOneBit(countedAt.dividedBy(COUNTING) / INTERVALS_PER_RUN);
@@ -269,30 +272,29 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
             return this;
         }
         isFinishing = true;
-        end();
-        return left == 0 ? next() : this;
+        stopClients();
+        return hasClients() ? this : advanceFinalReads();
     }
 
     private Behavior<Command> onStop() {
-        end();
-        return left == 0 ? notifyStopped() : this;
+        stopClients();
+        return hasClients() ? this : notifyStopped();
     }
 
-    private void end() {
-        if (!isEnding) {
-            isEnding = true;
+    private void stopClients() {
+        if (!isStopping) {
+            isStopping = true;
             onResume();
-            running.forEach(client -> client.tell(WorkloadClient.Finish.INSTANCE));
+            mainClients.forEach(client -> client.tell(WorkloadClient.Finish.INSTANCE));
             sideClients.forEach(client -> client.tell(SideClients.Finish.INSTANCE));
         }
     }
 
     private void startSideClients(SideWorkload work) {
-        var started = getContext()
+        var child = getContext()
                 .spawnAnonymous(SideClients.create(setup, work, getContext().getSelf()));
-        getContext().watch(started);
-        sideClients.add(started);
-        left++;
+        getContext().watch(child);
+        sideClients.add(child);
     }
 
     private Behavior<Command> notifyStopped() {
@@ -301,34 +303,39 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
     }
 
     private Behavior<Command> onClientEnded(ActorRef<?> client) {
-        running.removeIf(client::equals);
+        mainClients.removeIf(client::equals);
         sideClients.removeIf(client::equals);
-        left--;
-        if (left > 0) {
+        if (hasClients()) {
             return this;
         }
         if (isFinishing) {
-            return next();
+            return advanceFinalReads();
         }
-        return isEnding ? notifyStopped() : this;
+        return isStopping ? notifyStopped() : this;
     }
 
     /** Starts the final reads once all clients have stopped, or reports that those reads have finished. */
-    private Behavior<Command> next() {
-        if (readsLast) {
+    private Behavior<Command> advanceFinalReads() {
+        if (isInFinalReads) {
             onCount();
             timers.cancel(Count.INSTANCE);
             setup.handle().onEvent(Finished.INSTANCE);
-            return this;
+        } else {
+            startFinalReads();
         }
-        readsLast = true;
-        int clients = setup.workload().clients();
-        long first = setup.workload().requests() + 1;
-        boolean scans = setup.workload().mix().scans() > 0;
-        var before = table.keysBefore();
-        IntFunction<OptionalInt> from =
-                key -> scans && key % 2 == 1 ? OptionalInt.of(before.get(key)) : OptionalInt.empty();
-        start(client -> new FinalReads(first, table.keys().size(), client - 1, clients, from));
         return this;
+    }
+
+    private void startFinalReads() {
+        isInFinalReads = true;
+        int clients = setup.workload().clients();
+        long firstNumber = setup.workload().requests() + 1;
+
+        // If the workload has scans, every second key is read as the range from its predecessor.
+        boolean hasScans = setup.workload().mix().scans() > 0;
+        var predecessors = table.keysBefore();
+        IntFunction<OptionalInt> rangeStart =
+                key -> hasScans && key % 2 == 1 ? OptionalInt.of(predecessors.get(key)) : OptionalInt.empty();
+        startMainClients(client -> new FinalReads(firstNumber, table.keys().size(), client - 1, clients, rangeStart));
     }
 }

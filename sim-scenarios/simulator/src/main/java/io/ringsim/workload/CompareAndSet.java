@@ -51,8 +51,9 @@ public record CompareAndSet(TableId table, Key key, Bytes clustering, long expec
 
     /** Decodes the result of {@link #cql}: {@code [applied]}, and last the current value if the condition failed on one. */
     ConditionalOutcome outcome(List<Bytes> result) {
-        var last = result.get(result.size() - 1);
-        return new ConditionalOutcome.Decided(
-                result.get(0).at(0) != 0, last.size() == Long.BYTES ? partition(last, 0) : Partition.empty(key));
+        boolean isApplied = result.get(0).at(0) != 0;
+        var lastColumn = result.get(result.size() - 1);
+        var current = lastColumn.size() == Long.BYTES ? partition(lastColumn, 0) : Partition.empty(key);
+        return new ConditionalOutcome.Decided(isApplied, current);
     }
 }

@@ -15,6 +15,17 @@ import java.util.Optional;
 final class CqlFrames {
     static final int HEADER = 9;
 
+    // The header has a version (1 byte), flags (1), a stream ID (2), an opcode (1) and the length of the body (4).
+    private static final int FLAGS_OFFSET = 1;
+    private static final int STREAM_OFFSET = 2;
+    private static final int OPCODE_OFFSET = 4;
+    private static final int LENGTH_OFFSET = 5;
+
+    private static final int STARTUP_BYTES_MAX = 64;
+
+    /** An upper bound on the size of a query's body without its statement and paging state. */
+    private static final int QUERY_OVERHEAD_BYTES = 24;
+
     private static final int VERSION = 4;
     private static final int HAS_WARNINGS = 0x08;
 
@@ -33,7 +44,7 @@ final class CqlFrames {
     private CqlFrames() {}
 
     static ByteString startup(int stream) {
-        var body = ByteBuffer.allocate(64).putShort((short) 1);
+        var body = ByteBuffer.allocate(STARTUP_BYTES_MAX).putShort((short) 1);
         for (var text : new String[] {"CQL_VERSION", "3.0.0"}) {
             body.putShort((short) text.length()).put(text.getBytes(StandardCharsets.UTF_8));
         }
@@ -44,7 +55,10 @@ final class CqlFrames {
     static ByteString query(int stream, String cql, int consistency, long timestamp, CqlRequest.Paging paging) {
         var text = cql.getBytes(StandardCharsets.UTF_8);
         int size = text.length + paging.state().map(Bytes::size).orElse(0);
-        var body = ByteBuffer.allocate(size + 24).putInt(text.length).put(text).putShort((short) consistency);
+        var body = ByteBuffer.allocate(size + QUERY_OVERHEAD_BYTES)
+                .putInt(text.length)
+                .put(text)
+                .putShort((short) consistency);
         body.put((byte) (WITH_TIMESTAMP | WITH_PAGE_SIZE | (paging.state().isPresent() ? WITH_PAGING_STATE : 0)));
         body.putInt(paging.size());
         paging.state().ifPresent(state -> body.putInt(state.size()).put(state.toBuffer()));
@@ -62,49 +76,65 @@ final class CqlFrames {
 
     /** Returns the size of the frame that starts with the given header. */
     static int sizeOf(ByteString header) {
-        return HEADER + header.slice(5, HEADER).toByteBuffer().getInt();
+        return HEADER + header.slice(LENGTH_OFFSET, HEADER).toByteBuffer().getInt();
     }
 
     static int streamOf(ByteString frame) {
-        return frame.slice(2, 4).toByteBuffer().getShort();
+        return frame.slice(STREAM_OFFSET, OPCODE_OFFSET).toByteBuffer().getShort();
     }
 
     static CqlReply response(ByteString frame) {
         var body = frame.drop(HEADER).toByteBuffer();
-        for (int warnings = (frame.apply(1) & HAS_WARNINGS) == 0 ? 0 : body.getShort(); warnings > 0; warnings--) {
-            string(body);
+        int warnings = (frame.apply(FLAGS_OFFSET) & HAS_WARNINGS) == 0 ? 0 : body.getShort();
+        for (int i = 0; i < warnings; i++) {
+            readString(body);
         }
-        int opcode = frame.apply(4);
+
+        int opcode = frame.apply(OPCODE_OFFSET);
         if (opcode == ERROR) {
-            return CqlReply.error(body.getInt(), string(body));
+            return CqlReply.error(body.getInt(), readString(body));
         }
-        return opcode == RESULT && body.getInt() == ROWS ? rows(body) : CqlReply.DONE;
+        return opcode == RESULT && body.getInt() == ROWS ? readRows(body) : CqlReply.DONE;
     }
 
-    private static CqlReply rows(ByteBuffer body) {
+    private static CqlReply readRows(ByteBuffer body) {
         int flags = body.getInt();
-        int count = body.getInt();
-        var next =
-                (flags & HAS_MORE_PAGES) == 0 ? Optional.<Bytes>empty() : Optional.of(Bytes.read(body, body.getInt()));
+        int columnCount = body.getInt();
+        Optional<Bytes> pagingState =
+                (flags & HAS_MORE_PAGES) == 0 ? Optional.empty() : Optional.of(Bytes.read(body, body.getInt()));
+        var columns = readColumnNames(body, columnCount, flags);
+
+        var rows = new ArrayList<List<Bytes>>();
+        int rowCount = body.getInt();
+        for (int i = 0; i < rowCount; i++) {
+            rows.add(readRow(body, columnCount));
+        }
+        return CqlReply.of(columns, new CqlRequest.Page(rows, pagingState));
+    }
+
+    /** Reads the values of a row. A null, which has a negative length, becomes an empty value. */
+    private static List<Bytes> readRow(ByteBuffer body, int columnCount) {
+        var values = new Bytes[columnCount];
+        for (int i = 0; i < columnCount; i++) {
+            values[i] = Bytes.read(body, Math.max(0, body.getInt()));
+        }
+        return List.of(values);
+    }
+
+    private static List<String> readColumnNames(ByteBuffer body, int count, int flags) {
         var columns = new ArrayList<String>();
         while (columns.size() < count) {
             if (columns.isEmpty() || (flags & ONE_TABLE) == 0) {
-                string(body); // the keyspace
-                string(body); // the table
+                readString(body); // the keyspace
+                readString(body); // the table
             }
-            columns.add(string(body));
+            columns.add(readString(body));
             body.getShort(); // the type
         }
-        var rows = new ArrayList<List<Bytes>>();
-        for (int left = body.getInt(); left > 0; left--) {
-            rows.add(columns.stream()
-                    .map(column -> Bytes.read(body, Math.max(0, body.getInt())))
-                    .toList());
-        }
-        return CqlReply.of(columns, new CqlRequest.Page(rows, next));
+        return columns;
     }
 
-    private static String string(ByteBuffer body) {
+    private static String readString(ByteBuffer body) {
         var bytes = new byte[Short.toUnsignedInt(body.getShort())];
         body.get(bytes);
         return new String(bytes, StandardCharsets.UTF_8);

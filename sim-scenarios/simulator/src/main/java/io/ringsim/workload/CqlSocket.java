@@ -25,19 +25,19 @@ import java.util.function.Consumer;
  * never run concurrently.
  */
 final class CqlSocket implements CqlClient {
-    private static final int STREAMS = 1 << 15;
+    private static final int STREAM_ID_LIMIT = 1 << 15;
 
     private record Pending(ByteString frame, Consumer<CqlReply> callback) {}
 
-    private final Map<Integer, Pending> pending = new LinkedHashMap<>();
+    private final Map<Integer, Pending> pendingRequests = new LinkedHashMap<>();
     private final Pair<BoundedSourceQueue<ByteString>, UniqueKillSwitch> socket;
-    private ByteString received = ByteString.emptyByteString();
+    private ByteString receiveBuffer = ByteString.emptyByteString();
     private int lastStream;
     private boolean isReady;
     private boolean isClosed;
 
     CqlSocket(ActorSystem<?> system, InetSocketAddress server) {
-        socket = Source.<ByteString>queue(STREAMS)
+        socket = Source.<ByteString>queue(STREAM_ID_LIMIT)
                 .via(Tcp.get(system).outgoingConnection(server.getHostString(), server.getPort()))
                 .viaMat(KillSwitches.single(), Keep.both())
                 .map(this::onBytes)
@@ -55,10 +55,10 @@ final class CqlSocket implements CqlClient {
     @Override
     public void send(
             String cql, ConsistencyLevel level, long timestamp, CqlRequest.Paging paging, Consumer<CqlReply> callback) {
-        lastStream = lastStream % (STREAMS - 1) + 1;
+        lastStream = lastStream % (STREAM_ID_LIMIT - 1) + 1;
         var request = new Pending(
                 CqlFrames.query(lastStream, cql, ConsistencyCodes.codeOf(level), timestamp, paging), callback);
-        pending.put(lastStream, request);
+        pendingRequests.put(lastStream, request);
         if (isReady) {
             write(request.frame());
         }
@@ -71,24 +71,29 @@ final class CqlSocket implements CqlClient {
     }
 
     private ByteString onBytes(ByteString bytes) {
-        received = received.concat(bytes);
-        while (received.size() >= CqlFrames.HEADER && received.size() >= CqlFrames.sizeOf(received) && !isClosed) {
-            var frame = received.take(CqlFrames.sizeOf(received));
-            received = received.drop(frame.size());
+        receiveBuffer = receiveBuffer.concat(bytes);
+        while (hasCompleteFrame() && !isClosed) {
+            var frame = receiveBuffer.take(CqlFrames.sizeOf(receiveBuffer));
+            receiveBuffer = receiveBuffer.drop(frame.size());
             onResponse(CqlFrames.streamOf(frame), CqlFrames.response(frame));
         }
         return bytes;
     }
 
+    private boolean hasCompleteFrame() {
+        return receiveBuffer.size() >= CqlFrames.HEADER && receiveBuffer.size() >= CqlFrames.sizeOf(receiveBuffer);
+    }
+
+    /** Handles a response. The first one answers the STARTUP request. */
     private void onResponse(int stream, CqlReply response) {
         if (isReady) {
-            var request = pending.remove(stream);
+            var request = pendingRequests.remove(stream);
             if (request != null) {
                 request.callback().accept(response);
             }
         } else if (response.status() == CqlReply.Status.OK) {
             isReady = true;
-            List.copyOf(pending.values()).forEach(request -> write(request.frame()));
+            List.copyOf(pendingRequests.values()).forEach(request -> write(request.frame()));
         } else {
             close(response.error());
         }
@@ -100,8 +105,8 @@ final class CqlSocket implements CqlClient {
             isClosed = true;
             socket.second().abort(new IOException(reason));
             var failure = isReady ? CqlReply.lost(reason) : CqlReply.notSent(reason);
-            var failed = List.copyOf(pending.values());
-            pending.clear();
+            var failed = List.copyOf(pendingRequests.values());
+            pendingRequests.clear();
             failed.forEach(request -> request.callback().accept(failure));
         }
     }

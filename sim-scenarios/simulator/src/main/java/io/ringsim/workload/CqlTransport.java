@@ -1,6 +1,7 @@
 package io.ringsim.workload;
 
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.client.ConditionalOutcome;
 import io.ringsim.client.ConsistencyLevel;
@@ -36,6 +37,7 @@ final class CqlTransport {
     /** What identifies a request at its coordinator. Requests with equal ones are matched in the order of sending. */
     private record Signature(NodeId coordinator, Class<?> command, Object keyOrRange, ConsistencyLevel level) {}
 
+    /** A statement that waits for its response, and the coordinator's own outcome of it. */
     private static final class Exchange {
         private final Signature signature;
         private boolean hasArrived;
@@ -44,12 +46,24 @@ final class CqlTransport {
         private Exchange(Signature signature) {
             this.signature = signature;
         }
+
+        private <T extends Outcome> Optional<T> outcomeAs(Class<T> type) {
+            return outcome.filter(type::isInstance).map(type::cast);
+        }
+
+        private void onOutcome(Outcome coordinatorOutcome) {
+            outcome = Optional.of(coordinatorOutcome);
+            // The server continues a scan with further commands, and the last one reaches the end of the range.
+            boolean hasMorePages = coordinatorOutcome instanceof ReadOutcome.Page page
+                    && page.next().isPresent();
+            hasArrived = !hasMorePages;
+        }
     }
 
     private final Workloads workloads;
     private final RunningRing ring;
     private final SortedMap<NodeId, ActorRef<Node.Command>> gateways = new TreeMap<>();
-    private final List<Exchange> open = new ArrayList<>();
+    private final List<Exchange> openExchanges = new ArrayList<>();
 
     CqlTransport(Workloads workloads, RunningRing ring) {
         this.workloads = workloads;
@@ -58,45 +72,45 @@ final class CqlTransport {
 
     /** Returns an actor that sends the commands of clients to a node as CQL. */
     ActorRef<Node.Command> to(RunningNode node) {
-        return gateways.computeIfAbsent(
-                node.id(),
-                any -> ring.spawnHelper(Behaviors.receiveMessage(command -> {
-                    if (command instanceof ClientCommand.Read read) {
-                        send(node, read);
-                    } else if (command instanceof ClientCommand.ReadRange scan) {
-                        send(node, scan);
-                    } else if (command instanceof ClientCommand.WriteIf write) {
-                        send(node, write);
-                    } else if (command instanceof ClientCommand.Write write) {
-                        send(node, List.of(write.mutation()), "BEGIN UNLOGGED BATCH ", write.level(), write.replyTo());
-                    } else {
-                        var batch = (ClientCommand.WriteBatch) command;
-                        send(node, batch.writes(), "BEGIN BATCH ", batch.level(), batch.replyTo());
-                    }
-                    return Behaviors.same();
-                })));
+        return gateways.computeIfAbsent(node.id(), any -> ring.spawnHelper(gateway(node)));
     }
 
-    private void send(RunningNode node, ClientCommand.Read read) {
+    private Behavior<Node.Command> gateway(RunningNode node) {
+        return Behaviors.receiveMessage(command -> {
+            if (command instanceof ClientCommand.Read read) {
+                sendRead(node, read);
+            } else if (command instanceof ClientCommand.ReadRange scan) {
+                sendScan(node, scan);
+            } else if (command instanceof ClientCommand.WriteIf write) {
+                sendConditionalWrite(node, write);
+            } else if (command instanceof ClientCommand.Write write) {
+                sendBatch(node, List.of(write.mutation()), "BEGIN UNLOGGED BATCH ", write.level(), write.replyTo());
+            } else {
+                var batch = (ClientCommand.WriteBatch) command;
+                sendBatch(node, batch.writes(), "BEGIN BATCH ", batch.level(), batch.replyTo());
+            }
+            return Behaviors.same();
+        });
+    }
+
+    private void sendRead(RunningNode node, ClientCommand.Read read) {
         var key = read.query().key();
         var exchange = new Exchange(signature(node.id(), read));
         send(node, TableRequests.cql(read.query()), exchange, read.replyTo(), reply -> {
-            var found =
-                    exchange.outcome.filter(ReadOutcome.Found.class::isInstance).map(ReadOutcome.Found.class::cast);
+            var found = exchange.outcomeAs(ReadOutcome.Found.class);
             var replicas = found.map(ReadOutcome.Found::replicas).orElse(List.of());
             return new ReadOutcome.Found(partitions(reply).stream().findFirst().orElse(Partition.empty(key)), replicas);
         });
     }
 
     /** Reads the first part of a range in one page. CQL cannot express a range that wraps around. */
-    private void send(RunningNode node, ClientCommand.ReadRange scan) {
+    private void sendScan(RunningNode node, ClientCommand.ReadRange scan) {
         var parts = scan.query().remainingRanges().stream()
                 .map(scan.query()::within)
                 .toList();
         var exchange = new Exchange(signature(node.id(), parts.get(0), scan.level()));
         send(node, TableRequests.cql(parts.get(0)), exchange, scan.replyTo(), reply -> {
-            var page =
-                    exchange.outcome.filter(ReadOutcome.Page.class::isInstance).map(ReadOutcome.Page.class::cast);
+            var page = exchange.outcomeAs(ReadOutcome.Page.class);
             var replicas = page.map(ReadOutcome.Page::replicas).orElse(List.of());
             return new ReadOutcome.Page(
                     partitions(reply),
@@ -106,7 +120,7 @@ final class CqlTransport {
         });
     }
 
-    private void send(RunningNode node, ClientCommand.WriteIf write) {
+    private void sendConditionalWrite(RunningNode node, ClientCommand.WriteIf write) {
         var update = (CompareAndSet) write.casRequest();
         send(
                 node,
@@ -120,7 +134,7 @@ final class CqlTransport {
         return TableRequests.partitions(ring.design().partitioner(), reply.rows());
     }
 
-    private void send(
+    private void sendBatch(
             RunningNode node,
             List<Mutation> writes,
             String begin,
@@ -129,7 +143,7 @@ final class CqlTransport {
         var cql = writes.stream().flatMap(TableRequests::cql).collect(Collectors.joining("; ", begin, "; APPLY BATCH"));
         var exchange = new Exchange(signature(node.id(), writes, level));
         send(node, cql, exchange, replyTo, reply -> {
-            var written = exchange.outcome.filter(WriteOutcome.Written.class::isInstance);
+            var written = exchange.outcomeAs(WriteOutcome.Written.class);
             return written.orElse(new WriteOutcome.Written(List.of()));
         });
     }
@@ -137,9 +151,9 @@ final class CqlTransport {
     /** Sends a statement. The client accepts every kind of outcome, which the type of its command does not show. */
     private void send(
             RunningNode node, String cql, Exchange exchange, ActorRef<?> client, Function<CqlReply, Outcome> success) {
-        open.add(exchange);
+        openExchanges.add(exchange);
         workloads.cql(node).send(cql, exchange.signature.level(), 0, CqlRequest.Paging.NONE, reply -> {
-            open.remove(exchange);
+            openExchanges.remove(exchange);
             var outcome = reply.status() == CqlReply.Status.OK ? success.apply(reply) : failure(reply, exchange);
             client.unsafeUpcast().tell(outcome);
         });
@@ -179,39 +193,40 @@ final class CqlTransport {
 
     /** Returns a command that a node receives, changed so that its outcome is also seen here if it came over CQL. */
     public Node.Command tap(NodeId node, Node.Command command) {
-        if (open.isEmpty()) {
+        if (openExchanges.isEmpty()) {
             return command;
         } else if (command instanceof ClientCommand.Read read) {
             return new ClientCommand.Read(
-                    read.query(), read.level(), this.<ReadOutcome>tee(signature(node, read), read.replyTo()));
+                    read.query(), read.level(), this.<ReadOutcome>copyOutcome(signature(node, read), read.replyTo()));
         } else if (command instanceof ClientCommand.ReadRange scan) {
             var signature = signature(node, scan.query(), scan.level());
             return new ClientCommand.ReadRange(
-                    scan.query(), scan.level(), this.<ReadOutcome>tee(signature, scan.replyTo()));
+                    scan.query(), scan.level(), this.<ReadOutcome>copyOutcome(signature, scan.replyTo()));
         } else if (command instanceof ClientCommand.WriteIf write) {
-            var replyTo = this.<ConditionalOutcome>tee(signature(node, write), write.replyTo());
+            var replyTo = this.<ConditionalOutcome>copyOutcome(signature(node, write), write.replyTo());
             return new ClientCommand.WriteIf(write.read(), write.casRequest(), write.serial(), write.commit(), replyTo);
         } else if (command instanceof ClientCommand.Write write) {
             var signature = signature(node, List.of(write.mutation()), write.level());
             return new ClientCommand.Write(
-                    write.mutation(), write.level(), this.<WriteOutcome>tee(signature, write.replyTo()));
+                    write.mutation(), write.level(), this.<WriteOutcome>copyOutcome(signature, write.replyTo()));
         } else if (command instanceof ClientCommand.WriteBatch batch) {
             var signature = signature(node, batch.writes(), batch.level());
             return new ClientCommand.WriteBatch(
-                    batch.writes(), batch.logged(), batch.level(), this.<WriteOutcome>tee(signature, batch.replyTo()));
+                    batch.writes(),
+                    batch.logged(),
+                    batch.level(),
+                    this.<WriteOutcome>copyOutcome(signature, batch.replyTo()));
         }
         return command;
     }
 
-    private <T extends Outcome> ActorRef<? super T> tee(Signature signature, ActorRef<? super T> server) {
-        for (var exchange : open) {
+    /** Returns a reply address that also passes the outcome to the first matching exchange, if there is one. */
+    private <T extends Outcome> ActorRef<? super T> copyOutcome(Signature signature, ActorRef<? super T> server) {
+        for (var exchange : openExchanges) {
             if (!exchange.hasArrived && exchange.signature.equals(signature)) {
                 exchange.hasArrived = true;
                 return ring.spawnHelper(RunningRing.<T>once(outcome -> {
-                    exchange.outcome = Optional.of(outcome);
-                    // The server continues a scan with further commands, and the last one reaches the end of the range.
-                    exchange.hasArrived = !(outcome instanceof ReadOutcome.Page page
-                            && page.next().isPresent());
+                    exchange.onOutcome(outcome);
                     server.tell(outcome);
                 }));
             }

@@ -21,7 +21,7 @@ final class DirectCqlClient implements CqlClient {
 
     private final RunningRing ring;
     private final RunningNode node;
-    private final List<Consumer<CqlReply>> pending = new ArrayList<>();
+    private final List<Consumer<CqlReply>> pendingCallbacks = new ArrayList<>();
 
     /** The session with the current process of the node. */
     private @Nullable DirectSession session;
@@ -39,18 +39,19 @@ final class DirectCqlClient implements CqlClient {
             callback.accept(CqlReply.notSent("cannot connect"));
             return;
         }
-        pending.add(callback);
+
+        pendingCallbacks.add(callback);
         if (session == null) {
             session = new DirectSession(ring.system(), node.process(), CLUSTER, state.get());
         }
         session.updateState(state.get());
-        var unused = session.execute(
-                        cql, new DirectSession.Parameters(List.of(), level, timestamp, paging.size(), paging.state()))
-                .whenComplete((page, failure) -> {
-                    if (pending.remove(callback)) {
-                        callback.accept(failure == null ? reply(page) : reply(failure));
-                    }
-                });
+
+        var parameters = new DirectSession.Parameters(List.of(), level, timestamp, paging.size(), paging.state());
+        var unused = session.execute(cql, parameters).whenComplete((page, failure) -> {
+            if (pendingCallbacks.remove(callback)) {
+                callback.accept(failure == null ? reply(page) : reply(failure));
+            }
+        });
     }
 
     private static CqlReply reply(DirectSession.Page page) {
@@ -71,10 +72,10 @@ final class DirectCqlClient implements CqlClient {
 
     @Override
     public void close(String reason) {
-        var failed = List.copyOf(pending);
-        pending.clear();
+        var failedCallbacks = List.copyOf(pendingCallbacks);
+        pendingCallbacks.clear();
         session = null;
-        failed.forEach(callback -> callback.accept(CqlReply.lost(reason)));
+        failedCallbacks.forEach(callback -> callback.accept(CqlReply.lost(reason)));
     }
 
     @Override

@@ -26,6 +26,9 @@ import java.util.stream.Stream;
  * takes the lowest process number that is free.
  */
 public final class Edn {
+    /** Jepsen's outcome for an operation whose effect is unknown. */
+    private static final String INDETERMINATE = ":info";
+
     /**
      * A request with all its attempts.
      *
@@ -33,12 +36,12 @@ public final class Edn {
      * @param measured empty for a final read, the second write of a batch, and a request without a final outcome
      */
     private record Entry(Workload workload, int firstKey, Optional<MeasuredRequest> measured, List<Attempt> attempts) {
-        Optional<Attempt> last() {
+        Optional<Attempt> lastAttempt() {
             return attempts.isEmpty() ? Optional.empty() : Optional.of(attempts.get(attempts.size() - 1));
         }
 
         Optional<WorkloadRequest> content() {
-            return last().map(Attempt::request).or(() -> measured.flatMap(MeasuredRequest::content));
+            return lastAttempt().map(Attempt::request).or(() -> measured.flatMap(MeasuredRequest::content));
         }
 
         RequestType type() {
@@ -59,19 +62,20 @@ public final class Edn {
 
         Optional<Duration> ended() {
             return measured.map(MeasuredRequest::ended)
-                    .or(() -> last().filter(attempt -> attempt.result() != Open.INSTANCE)
+                    .or(() -> lastAttempt()
+                            .filter(attempt -> attempt.result() != Open.INSTANCE)
                             .map(Attempt::ended));
         }
 
         String outcome() {
-            if (measured.map(MeasuredRequest::isSuccess)
-                    .orElseGet(() -> last().orElseThrow().result().isSuccess())) {
+            boolean isSuccess = measured.map(MeasuredRequest::isSuccess)
+                    .orElseGet(() -> lastAttempt().orElseThrow().result().isSuccess());
+            if (isSuccess) {
                 return ":ok";
             }
-            boolean hadNoEffect = type().isRead()
-                    || (content().isPresent()
-                            && attempts.stream().allMatch(attempt -> attempt.result() instanceof Refused));
-            return hadNoEffect ? ":fail" : ":info";
+            boolean wasRefused =
+                    content().isPresent() && attempts.stream().allMatch(attempt -> attempt.result() instanceof Refused);
+            return type().isRead() || wasRefused ? ":fail" : INDETERMINATE;
         }
     }
 
@@ -82,54 +86,67 @@ public final class Edn {
     /** Returns the lines of one file for all workloads, without line breaks. They are formatted on demand. */
     public static Stream<String> lines(List<History> histories) {
         var lines = new ArrayList<Line>();
-        var busy = new PriorityQueue<Line>(Comparator.comparing(Line::at));
-        var free = new PriorityQueue<Integer>();
-        int processes = 0;
+        var pendingCompletions = new PriorityQueue<Line>(Comparator.comparing(Line::at));
+        var freeProcesses = new PriorityQueue<Integer>();
+        int processCount = 0;
         for (var entry : entries(histories)) {
-            while (!busy.isEmpty() && busy.element().at().compareTo(entry.began()) <= 0) {
-                free.add(busy.remove().process());
+            while (!pendingCompletions.isEmpty()
+                    && pendingCompletions.element().at().compareTo(entry.began()) <= 0) {
+                freeProcesses.add(pendingCompletions.remove().process());
             }
-            int process = free.isEmpty() ? processes++ : free.remove();
+            int process = freeProcesses.isEmpty() ? processCount++ : freeProcesses.remove();
             lines.add(new Line(entry.began(), entry, process, true));
-            entry.ended().map(end -> new Line(end, entry, process, false)).ifPresent(completion -> {
+
+            var end = entry.ended();
+            if (end.isPresent()) {
+                var completion = new Line(end.get(), entry, process, false);
                 lines.add(completion);
-                if (!entry.outcome().equals(":info")) {
-                    busy.add(completion);
+                if (!entry.outcome().equals(INDETERMINATE)) {
+                    pendingCompletions.add(completion);
                 }
-            });
+            }
         }
         lines.sort(Comparator.comparing(Line::at));
-        return IntStream.range(0, lines.size()).mapToObj(index -> text(index, lines.get(index)));
+        return IntStream.range(0, lines.size()).mapToObj(index -> formatLine(index, lines.get(index)));
     }
 
     private static List<Entry> entries(List<History> histories) {
         var entries = new ArrayList<Entry>();
         int firstKey = 0;
         for (var history : histories) {
-            var attempts = new LinkedHashMap<Long, List<Attempt>>();
-            for (var attempt : history.attempts()) {
-                attempts.computeIfAbsent(attempt.request().number(), any -> new ArrayList<>(1))
-                        .add(attempt);
-            }
-            for (var request : history.requests()) {
-                if (request.standsFor() > 0) {
-                    continue; // a weighted copy was never sent
-                }
-                var requestAttempts = request.content()
-                        .map(content -> attempts.remove(content.number()))
-                        .orElse(List.of());
-                entries.add(new Entry(history.workload(), firstKey, Optional.of(request), requestAttempts));
-            }
-            for (var others : attempts.values()) {
-                entries.add(new Entry(history.workload(), firstKey, Optional.empty(), others));
-            }
+            entries.addAll(entriesOf(history, firstKey));
             firstKey += history.keys().size();
         }
         entries.sort(Comparator.comparing(Entry::began));
         return entries;
     }
 
-    private static String text(int index, Line line) {
+    /** Joins the requests of a history with their attempts. The attempts without a measured request come last. */
+    private static List<Entry> entriesOf(History history, int firstKey) {
+        var attemptsByRequest = new LinkedHashMap<Long, List<Attempt>>();
+        for (var attempt : history.attempts()) {
+            attemptsByRequest
+                    .computeIfAbsent(attempt.request().number(), any -> new ArrayList<>(1))
+                    .add(attempt);
+        }
+
+        var entries = new ArrayList<Entry>();
+        for (var request : history.requests()) {
+            if (request.standsFor() > 0) {
+                continue; // a weighted copy was never sent
+            }
+            var attempts = request.content()
+                    .map(content -> attemptsByRequest.remove(content.number()))
+                    .orElse(List.of());
+            entries.add(new Entry(history.workload(), firstKey, Optional.of(request), attempts));
+        }
+        for (var attempts : attemptsByRequest.values()) {
+            entries.add(new Entry(history.workload(), firstKey, Optional.empty(), attempts));
+        }
+        return entries;
+    }
+
+    private static String formatLine(int index, Line line) {
         var entry = line.entry();
         var function = function(entry);
         var value = entry.content()
@@ -154,11 +171,11 @@ public final class Edn {
                     ? "nil"
                     : Long.toString(write.version().number());
         }
-        return !line.isInvocation()
-                        && line.entry().last().map(Attempt::result).orElse(Open.INSTANCE) instanceof Found found
-                        && found.value() != Found.NOTHING
-                ? Long.toString(found.value())
-                : "nil";
+        if (line.isInvocation()) {
+            return "nil";
+        }
+        var result = line.entry().lastAttempt().map(Attempt::result).orElse(Open.INSTANCE);
+        return result instanceof Found found && found.value() != Found.NOTHING ? Long.toString(found.value()) : "nil";
     }
 
     private static String details(Entry entry) {
@@ -166,7 +183,7 @@ public final class Edn {
                 .map(MeasuredRequest::level)
                 .orElseGet(() -> entry.content().orElseThrow().level());
         return ", :level :" + level.name().toLowerCase(Locale.ROOT)
-                + entry.last().map(Edn::response).orElse("")
+                + entry.lastAttempt().map(Edn::response).orElse("")
                 + entry.measured().map(Edn::measurement).orElse("");
     }
 

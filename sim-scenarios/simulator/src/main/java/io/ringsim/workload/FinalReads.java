@@ -18,32 +18,32 @@ final class FinalReads implements RequestSource {
     private static final int ATTEMPTS_MAX = 7;
 
     private final long firstNumber;
-    private final int keys;
+    private final int keyCount;
     private final int step;
-    private final IntFunction<OptionalInt> from;
+    private final IntFunction<OptionalInt> rangeStart;
     private int key;
 
     /**
      * Creates the reads of every {@code step}-th key.
      *
      * @param firstNumber the request number of the final read of key 0
-     * @param first the index of the first key to read
-     * @param from returns, for a key that is read as a range, the key after which the range starts
+     * @param firstKey the index of the first key to read
+     * @param rangeStart returns, for a key that is read as a range, the key after which the range starts
      */
-    FinalReads(long firstNumber, int keys, int first, int step, IntFunction<OptionalInt> from) {
-        this.from = from;
+    FinalReads(long firstNumber, int keyCount, int firstKey, int step, IntFunction<OptionalInt> rangeStart) {
+        this.rangeStart = rangeStart;
         this.firstNumber = firstNumber;
-        this.keys = keys;
+        this.keyCount = keyCount;
         this.step = step;
-        this.key = first;
+        this.key = firstKey;
     }
 
     @Override
     public Optional<WorkloadRequest> next(IntFunction<Duration> clockAhead) {
-        if (key >= keys) {
+        if (key >= keyCount) {
             return Optional.empty();
         }
-        var read = new WorkloadRequest.Read(firstNumber + key, key, ConsistencyLevel.ALL, from.apply(key));
+        var read = new WorkloadRequest.Read(firstNumber + key, key, ConsistencyLevel.ALL, rangeStart.apply(key));
         key += step;
         return Optional.of(read);
     }

@@ -36,8 +36,8 @@ public record KeyChoice(int count, Spread spread) {
         ON_TOKENS
     }
 
-    private static final double HOT_KEYS = 0.1;
-    private static final double HOT_REQUESTS = 0.9;
+    private static final double HOT_KEY_SHARE = 0.1;
+    private static final double HOT_REQUEST_SHARE = 0.9;
 
     /**
      * Validates the components.
@@ -64,8 +64,9 @@ public record KeyChoice(int count, Spread spread) {
             }
             return keys;
         }
-        var shuffled =
-                new ArrayList<>(new LinkedHashSet<>(tokens)); // a joining node can get the token of one that has left
+
+        // Tokens can repeat, because a joining node can get the token of one that has left.
+        var shuffled = new ArrayList<>(new LinkedHashSet<>(tokens));
         random.shuffle(shuffled);
         for (var token : shuffled.subList(0, Math.min(count, shuffled.size()))) {
             var key = partitioner
@@ -81,12 +82,12 @@ public record KeyChoice(int count, Spread spread) {
     double[] cumulative(int keys) {
         var shares = new double[keys];
         double sum = 0;
-        int hot = (int) Math.max(1, keys * HOT_KEYS);
+        int hotKeys = (int) Math.max(1, keys * HOT_KEY_SHARE);
         for (int i = 0; i < keys; i++) {
             sum += switch (spread) {
                 case UNIFORM, ON_TOKENS -> 1;
                 case ZIPF -> 1.0 / (i + 1);
-                case HOT -> i < hot ? HOT_REQUESTS / hot : (1 - HOT_REQUESTS) / (keys - hot);
+                case HOT -> i < hotKeys ? HOT_REQUEST_SHARE / hotKeys : (1 - HOT_REQUEST_SHARE) / (keys - hotKeys);
             };
             shares[i] = sum;
         }
@@ -96,6 +97,7 @@ public record KeyChoice(int count, Spread spread) {
         return shares;
     }
 
+    /** Returns the index of a random key, given the result of {@link #cumulative}. */
     static int pick(double[] cumulative, Randomness random) {
         int index = Arrays.binarySearch(cumulative, random.nextDouble());
         return Math.min(index >= 0 ? index + 1 : -index - 1, cumulative.length - 1);

@@ -48,10 +48,10 @@ record QueryPlan(ClientPolicy policy, List<NodeId> nodes, int retries) {
      * [CqlRequestHandler.processErrorResponse and onFailure; DefaultRetryPolicy]
      */
     Optional<QueryPlan> after(RequestListener.Outcome outcome, boolean isIdempotent) {
-        var others = nodes.subList(1, nodes.size());
+        var otherNodes = nodes.subList(1, nodes.size());
         boolean mayRetry = retries < policy.retries();
         if (outcome instanceof Unavailable) {
-            return retryIf(mayRetry, others);
+            return retryIf(mayRetry, otherNodes);
         } else if (outcome instanceof ReadOutcome.ReadTimedOut timeout) {
             // The policy also requires that no data was retrieved, which RingSim's CQL server always reports.
             return retryIf(mayRetry && timeout.received() >= timeout.required(), nodes);
@@ -59,9 +59,9 @@ record QueryPlan(ClientPolicy policy, List<NodeId> nodes, int retries) {
             return retryIf(mayRetry && isIdempotent && timeout.type() == WriteType.BATCH_LOG, nodes);
         } else if (outcome instanceof TransportFailure failure) {
             return switch (failure.error()) {
-                case MeasuredRequest.NO_COORDINATOR -> Optional.of(new QueryPlan(policy, others, retries));
+                case MeasuredRequest.NO_COORDINATOR -> Optional.of(new QueryPlan(policy, otherNodes, retries));
                 case "timeout" -> Optional.empty();
-                default -> retryIf(policy.retries() > 0 && isIdempotent, others);
+                default -> retryIf(policy.retries() > 0 && isIdempotent, otherNodes);
             };
         }
         return Optional.empty();

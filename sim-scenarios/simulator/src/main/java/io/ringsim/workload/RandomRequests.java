@@ -28,15 +28,20 @@ final class RandomRequests implements RequestSource, RequestGenerator.Client {
     private final Randomness random;
     private final Clock clock;
     private final long skewMicros;
-    private final boolean hasClock;
+    private final boolean hasOwnClock;
     private final long maxRequests;
     private final int client;
     private final Instant start;
     private final RequestGenerator generator;
-    private long number;
-    private long current;
+
+    /** The clients interleave their request numbers, so those of one client are the number of clients apart. */
+    private long nextNumber;
+
+    // The generator calls back through RequestGenerator.Client, so these fields hold the context of the current
+    // request.
+    private long currentNumber;
     private IntFunction<Duration> clockAhead = key -> Duration.ZERO;
-    private final List<WorkloadRequest> created = new ArrayList<>();
+    private final List<WorkloadRequest> createdRequests = new ArrayList<>();
 
     /**
      * Creates the generator for the client with the given number.
@@ -48,10 +53,10 @@ final class RandomRequests implements RequestSource, RequestGenerator.Client {
         this.keys = keys;
         this.random = random;
         this.clock = clock;
-        this.number = client;
+        this.nextNumber = client;
         long skewMax = TimeUnit.MICROSECONDS.convert(workload.clockSkew());
         this.skewMicros = skewMax == 0 ? 0 : random.fork("clock").nextLong(-skewMax, skewMax);
-        this.hasClock = client % 2 == 1;
+        this.hasOwnClock = client % 2 == 1;
         this.maxRequests = workload.requests();
         this.client = client;
         this.start = clock.instant();
@@ -60,15 +65,16 @@ final class RandomRequests implements RequestSource, RequestGenerator.Client {
 
     @Override
     public Optional<WorkloadRequest> next(IntFunction<Duration> clockAhead) {
-        if (number > maxRequests) {
+        if (nextNumber > maxRequests) {
             return Optional.empty();
         }
         this.clockAhead = clockAhead;
-        current = number;
-        number += workload.clients();
-        created.clear();
+        currentNumber = nextNumber;
+        nextNumber += workload.clients();
+        createdRequests.clear();
+
         var request = generator.next(this);
-        if (!created.contains(request)) { // the checks rely on unique request numbers and values
+        if (!createdRequests.contains(request)) { // the checks rely on unique request numbers and values
             throw new PluginException(
                     "workload plug-in '" + generator.name()
                             + "' returned an old or foreign request; return the result of read, write or delete",
@@ -109,22 +115,22 @@ final class RandomRequests implements RequestSource, RequestGenerator.Client {
 
     @Override
     public WorkloadRequest write(int key) {
-        return remember(newWrite(current, key, false, timestamp(key)));
+        return remember(newWrite(currentNumber, key, false, timestamp(key)));
     }
 
     @Override
     public WorkloadRequest delete(int key) {
-        return remember(newWrite(current, key, true, timestamp(key)));
+        return remember(newWrite(currentNumber, key, true, timestamp(key)));
     }
 
     private WorkloadRequest remember(WorkloadRequest request) {
         Objects.checkIndex(request.key(), keys.length);
-        created.add(request);
+        createdRequests.add(request);
         return request;
     }
 
     private WorkloadRequest newRead(int key, OptionalInt from) {
-        return new WorkloadRequest.Read(current, key, random.pick(workload.readLevels()), from);
+        return new WorkloadRequest.Read(currentNumber, key, random.pick(workload.readLevels()), from);
     }
 
     private Write newWrite(long writeNumber, int key, boolean isDeletion, long timestamp) {
@@ -134,7 +140,7 @@ final class RandomRequests implements RequestSource, RequestGenerator.Client {
 
     private long timestamp(int key) {
         return ChronoUnit.MICROS.between(Instant.EPOCH, clock.instant())
-                + (hasClock
+                + (hasOwnClock
                         ? skewMicros
                         : TimeUnit.NANOSECONDS.toMicros(clockAhead.apply(key).toNanos()));
     }
@@ -150,32 +156,30 @@ final class RandomRequests implements RequestSource, RequestGenerator.Client {
 
         @Override
         public WorkloadRequest next(Client sender) {
-            double kind = random.nextDouble();
+            double draw = random.nextDouble();
             var mix = workload.mix();
-            if (kind >= mix.writes() + mix.deletes()) {
+            if (draw >= mix.writes() + mix.deletes()) {
                 int key = sender.randomKey();
                 return random.withProbability(mix.scans())
                         ? remember(newRead(key, OptionalInt.of(random.nextInt(keys.length))))
                         : sender.read(key);
             }
-            return remember(
-                    random.withProbability(mix.batches()) && number <= maxRequests
-                            ? batch()
-                            : randomWrite(current, kind >= mix.writes()));
+
+            boolean isBatch = random.withProbability(mix.batches()) && nextNumber <= maxRequests;
+            boolean isDeletion = draw >= mix.writes();
+            return remember(isBatch ? randomBatch() : randomWrite(currentNumber, isDeletion));
         }
 
-        private Write batch() {
-            var one = randomWrite(current, false);
-            var other = randomWrite(number, false);
-            number += workload.clients();
-            return one.key() == other.key()
-                    ? one
-                    : new Write(
-                            current,
-                            one.key(),
-                            one.level(),
-                            one.version(),
-                            List.of(new Write(other.number(), other.key(), one.level(), other.version())));
+        /** Returns a logged batch of two writes, or only the first one if both have drawn the same key. */
+        private Write randomBatch() {
+            var first = randomWrite(currentNumber, false);
+            var second = randomWrite(nextNumber, false);
+            nextNumber += workload.clients();
+            if (first.key() == second.key()) {
+                return first;
+            }
+            var secondAtSameLevel = new Write(second.number(), second.key(), first.level(), second.version());
+            return new Write(currentNumber, first.key(), first.level(), first.version(), List.of(secondAtSameLevel));
         }
 
         private Write randomWrite(long writeNumber, boolean isDeletion) {

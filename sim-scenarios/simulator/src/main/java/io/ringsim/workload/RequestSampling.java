@@ -58,8 +58,8 @@ final class RequestSampling {
     private Duration estimatedUntil = Duration.ZERO;
     private Duration pausedAt = Duration.ZERO;
     private long earlierPausesNanos;
-    private long estimated;
-    private int copies;
+    private long estimatedRequests;
+    private int copyCount;
 
     /**
      * Creates the sampling of clients that start now.
@@ -89,9 +89,11 @@ final class RequestSampling {
         burst.add(request);
         var now = ring.now();
         var burstLength = now.minus(burstStart);
-        if (isPaused() || burst.size() < BURST_REQUESTS || burstLength.compareTo(BURST_MIN) < 0) {
+        boolean isBurstComplete = burst.size() >= BURST_REQUESTS && burstLength.compareTo(BURST_MIN) >= 0;
+        if (isPaused() || !isBurstComplete) {
             return Optional.empty();
         }
+
         var longest = longestPause(now, burstLength);
         if (longest.compareTo(burstLength) < 0) {
             beginBurst();
@@ -100,20 +102,22 @@ final class RequestSampling {
         pause = longest;
         pausedAt = now;
         estimatedUntil = now;
-        estimated = 0;
-        copies = 0;
+        estimatedRequests = 0;
+        copyCount = 0;
         return Optional.of(pause);
     }
 
     private Duration longestPause(Duration now, Duration burstLength) {
-        var steady = Collections.min(List.of(ring.steadyState().length(), now.minus(hintsChangedAt)));
+        var steadyTime = Collections.min(List.of(ring.steadyState().length(), now.minus(hintsChangedAt)));
         var changedAt = now.minus(ring.steadyState().length());
         boolean hasFailed = failedAt.isPresent() && failedAt.get().compareTo(changedAt) > 0;
         // Hints depend on every write, so the pending ones must not have changed during this burst either.
-        if (hasFailed || steady.compareTo(AFTER_CHANGE) < 0 || ring.requests().hintChanges() != hintChanges) {
+        boolean haveHintsChanged = ring.requests().hintChanges() != hintChanges;
+        if (hasFailed || haveHintsChanged || steadyTime.compareTo(AFTER_CHANGE) < 0) {
             return Duration.ZERO;
         }
-        var limits = new ArrayList<>(List.of(PAUSE_MAX, steady.dividedBy(PAUSES_PER_STEADY_STATE)));
+
+        var limits = new ArrayList<>(List.of(PAUSE_MAX, steadyTime.dividedBy(PAUSES_PER_STEADY_STATE)));
         nextStep.get().ifPresent(time -> limits.add(time.minus(now).minus(BEFORE_STEP)));
         int size = ring.traffic().isActive() ? SAMPLE_SIZE_WITH_TRAFFIC : SAMPLE_SIZE;
         limits.add(burstLength.multipliedBy(arrivalsBy(now) / size - 1));
@@ -150,16 +154,18 @@ final class RequestSampling {
         estimatedUntil = ring.now();
         var time = estimatedUntil.minus(from);
         // A burst ends with a request, so it has slightly more than its time would suggest.
-        long skipped = Math.max(0, arrivalsBy(estimatedUntil) - arrivalsBy(burstStart) - burst.size() - estimated);
-        estimated += skipped;
+        long skippedRequests =
+                Math.max(0, arrivalsBy(estimatedUntil) - arrivalsBy(burstStart) - burst.size() - estimatedRequests);
+        estimatedRequests += skippedRequests;
+
         long share = (long) Math.ceil((double) burst.size() * time.toNanos() / pause.toNanos());
-        long count = Math.min(skipped, Math.max(share, time.dividedBy(Clients.COUNTING)));
+        long count = Math.min(skippedRequests, Math.max(share, time.dividedBy(Clients.COUNTING)));
         var estimates = new ArrayList<MeasuredRequest>();
         for (long i = 0; i < count; i++) {
-            long weight = (i + 1) * skipped / count - i * skipped / count;
+            long weight = (i + 1) * skippedRequests / count - i * skippedRequests / count;
             var arrival = from.plus(time.multipliedBy(i).dividedBy(count));
-            var sent = burst.get(copies++ % burst.size());
-            estimates.add(sent.standingFor(weight, arrival, sent.latency()));
+            var sample = burst.get(copyCount++ % burst.size());
+            estimates.add(sample.standingFor(weight, arrival, sample.latency()));
         }
         return estimates;
     }

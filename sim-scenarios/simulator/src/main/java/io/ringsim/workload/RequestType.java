@@ -19,10 +19,10 @@ public enum RequestType {
     /** A CREATE, ALTER, DROP or TRUNCATE statement. */
     SCHEMA("schema change");
 
-    private final String words;
+    private final String label;
 
-    RequestType(String words) {
-        this.words = words;
+    RequestType(String label) {
+        this.label = label;
     }
 
     static RequestType of(WorkloadRequest request) {
@@ -50,6 +50,6 @@ public enum RequestType {
     /** {@return the name in scenario files and reports} */
     @Override
     public String toString() {
-        return words;
+        return label;
     }
 }

@@ -31,10 +31,10 @@ public final class RunningWorkload {
     private final TableRequests table;
     private final Randomness random;
     private final List<PartitionId> partitions = new ArrayList<>();
-    private final Map<Long, Attempt> open = new TreeMap<>();
+    private final Map<Long, Attempt> openAttempts = new TreeMap<>();
     private final List<Attempt> attempts = new ArrayList<>();
     private final List<MeasuredRequest> requests = new ArrayList<>();
-    private final List<String> unread = new ArrayList<>();
+    private final List<String> unreadKeys = new ArrayList<>();
     private final Staleness staleness = new Staleness();
     private Optional<String> datacenter;
     private RequestObserver observer = RequestObserver.NONE;
@@ -42,7 +42,7 @@ public final class RunningWorkload {
     private @Nullable ActorRef<Clients.Command> actor;
     private Optional<Duration> finishedAt = Optional.empty();
     private Optional<RequestSampling> sampling = Optional.empty();
-    private long sent;
+    private long completedRequests;
     private long successes;
     private boolean isAtLimit;
     private boolean isStopped;
@@ -68,7 +68,7 @@ public final class RunningWorkload {
         ring.addClientPartitions(partitions);
         var begin = ring.simulation().now().minus(ring.now());
         var setup = new Clients.Setup(workload, table, sides, this, checks, random, begin);
-        ring.spawnChild(Clients.create(setup), started -> actor = started);
+        ring.spawnChild(Clients.create(setup), child -> actor = child);
         ring.runUntil(() -> actor != null, Duration.ofNanos(1));
         workloads.started(this);
     }
@@ -113,11 +113,11 @@ public final class RunningWorkload {
      * @param nextStep returns the time of the next step or end of a fault, if one is scheduled
      */
     public void sample(Supplier<Optional<Duration>> nextStep) {
-        var started = new RequestSampling(ring, workload, nextStep);
-        sampling = Optional.of(started);
-        ring.requests().addPauses(started::pausedNanos);
+        var newSampling = new RequestSampling(ring, workload, nextStep);
+        sampling = Optional.of(newSampling);
+        ring.requests().addPauses(newSampling::pausedNanos);
         ring.steadyState().onEnd(() -> {
-            if (started.isPaused()) {
+            if (newSampling.isPaused()) {
                 tell(Clients.Resume.INSTANCE);
             }
         });
@@ -188,9 +188,9 @@ public final class RunningWorkload {
     /** Returns a snapshot of all requests and responses so far. */
     public History history() {
         var allAttempts = new ArrayList<>(attempts);
-        allAttempts.addAll(open.values());
+        allAttempts.addAll(openAttempts.values());
         var keys = table.keys().stream().map(DataLocation::name).toList();
-        return new History(workload, requests, keys, allAttempts, unread);
+        return new History(workload, requests, keys, allAttempts, unreadKeys);
     }
 
     /** Sets the listener for the clients' events, replacing any previous one. */
@@ -226,11 +226,11 @@ public final class RunningWorkload {
     }
 
     void began(Attempt attempt) {
-        open.put(attempt.request().number(), attempt);
+        openAttempts.put(attempt.request().number(), attempt);
     }
 
     void ended(Attempt attempt) {
-        open.remove(attempt.request().number());
+        openAttempts.remove(attempt.request().number());
         attempts.add(attempt);
     }
 
@@ -238,12 +238,13 @@ public final class RunningWorkload {
         successes += request.isSuccess() ? 1 : 0;
         if (!isFinalRead) {
             requests.add(request);
-            if (++sent == Clients.REQUESTS_MAX && workload.requests() == Workload.UNLIMITED) {
+            completedRequests++;
+            if (completedRequests == Clients.REQUESTS_MAX && workload.requests() == Workload.UNLIMITED) {
                 onEvent(Clients.LimitReached.INSTANCE);
             }
         } else if (!request.isSuccess()) {
             int key = request.content().orElseThrow().key();
-            unread.add(DataLocation.name(table.keys().get(key)));
+            unreadKeys.add(DataLocation.name(table.keys().get(key)));
         }
     }
 

@@ -11,6 +11,7 @@ import io.ringsim.client.RequestListener;
 import io.ringsim.data.Key;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
+import io.ringsim.runtime.Randomness;
 import io.ringsim.workload.ClientSession.Route;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,6 +27,9 @@ import java.util.TreeMap;
  * A retry is a new request to the {@link SideWorkload}, whose model thus sees every attempt.
  */
 final class SideClients extends AbstractBehavior<SideClients.Command> {
+    /** The mean pause between a client's requests if the workload has no rate. */
+    private static final double CLOSED_LOOP_PAUSE_SECONDS = 0.5;
+
     sealed interface Command {}
 
     /** Ends the open requests to a node whose connection has closed. */
@@ -48,8 +52,8 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
      * @param replyTo a reply actor for this request only, so that a late response is not mistaken for that of the next
      *     request
      */
-    private record Open(
-            Active active,
+    private record OpenRequest(
+            ActiveRequest active,
             Key key,
             SideWorkload.Ask ask,
             Route route,
@@ -57,77 +61,82 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
             RequestObserver.Pending pending) {}
 
     /** A request, which may have several pages. */
-    private record Active(int client, RequestType type, Duration arrival, int retries) {}
+    private record ActiveRequest(int client, RequestType type, Duration arrival, int retries) {}
 
     private final TimerScheduler<Command> timers;
     private final Clients.Setup setup;
-    private final SideWorkload work;
+    private final SideWorkload sideWorkload;
     private final ClientSession session;
-    private final ActorRef<Clients.Command> counter;
+    private final ActorRef<Clients.Command> parent;
     private final Clock clock;
-    private final SortedMap<Integer, Open> open = new TreeMap<>();
+    private final SortedMap<Integer, OpenRequest> openRequests = new TreeMap<>();
     private final List<ArrivalSchedule> schedules = new ArrayList<>();
 
     private SideClients(
             ActorContext<Command> context,
             TimerScheduler<Command> timers,
             Clients.Setup setup,
-            SideWorkload work,
-            ActorRef<Clients.Command> counter) {
+            SideWorkload sideWorkload,
+            ActorRef<Clients.Command> parent) {
         super(context);
         this.timers = timers;
         this.setup = setup;
-        this.work = work;
-        var random = work.random();
+        this.sideWorkload = sideWorkload;
+        var random = sideWorkload.random();
         this.session = new ClientSession(setup, false, random);
-        this.counter = counter;
+        this.parent = parent;
         this.clock = Clock.of(context.getSystem());
-        double rate = setup.workload().rate().peak() * work.share();
-        for (int client = 1; client <= work.clients(); client++) {
-            schedules.add(
-                    rate == 0
-                            ? new ArrivalSchedule(0.5, random.fork("arrivals " + client), now())
-                            : new ArrivalSchedule(
-                                    setup.workload().arrivals(),
-                                    setup.workload().rate(),
-                                    work.clients() / rate,
-                                    random.fork("arrivals " + client),
-                                    now()));
+
+        for (int client = 1; client <= sideWorkload.clients(); client++) {
+            schedules.add(newSchedule(random.fork("arrivals " + client)));
             timers.startSingleTimer(client, new Arrived(client), Duration.ZERO);
         }
     }
 
-    static Behavior<Command> create(Clients.Setup setup, SideWorkload work, ActorRef<Clients.Command> counter) {
-        return Behaviors.setup(
-                context -> Behaviors.withTimers(timers -> new SideClients(context, timers, setup, work, counter)));
+    private ArrivalSchedule newSchedule(Randomness random) {
+        var workload = setup.workload();
+        double rate = workload.rate().peak() * sideWorkload.share();
+        if (rate == 0) {
+            return new ArrivalSchedule(CLOSED_LOOP_PAUSE_SECONDS, random, now());
+        }
+        return new ArrivalSchedule(workload.arrivals(), workload.rate(), sideWorkload.clients() / rate, random, now());
+    }
+
+    static Behavior<Command> create(Clients.Setup setup, SideWorkload sideWorkload, ActorRef<Clients.Command> parent) {
+        return Behaviors.setup(context ->
+                Behaviors.withTimers(timers -> new SideClients(context, timers, setup, sideWorkload, parent)));
     }
 
     @Override
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
-                .onMessage(Arrived.class, arrived -> startDue(arrived.client()))
+                .onMessage(Arrived.class, arrived -> startDueRequest(arrived.client()))
                 .onMessage(Answered.class, this::onAnswered)
                 .onMessage(TimedOut.class, this::onTimedOut)
                 .onMessage(Disconnected.class, closed -> onDisconnected(closed.node()))
-                .onMessageEquals(Finish.INSTANCE, () -> {
-                    schedules.forEach(schedule -> schedule.endAt(now()));
-                    return stopIfDone();
-                })
+                .onMessageEquals(Finish.INSTANCE, this::onFinish)
                 .build();
     }
 
+    private Behavior<Command> onFinish() {
+        schedules.forEach(schedule -> schedule.endAt(now()));
+        return stopIfDone();
+    }
+
     private Behavior<Command> stopIfDone() {
-        return open.isEmpty() && schedules.stream().allMatch(ArrivalSchedule::isOver) ? Behaviors.stopped() : this;
+        return openRequests.isEmpty() && schedules.stream().allMatch(ArrivalSchedule::isOver)
+                ? Behaviors.stopped()
+                : this;
     }
 
     /** Sends the next request of an idle client, or waits for its arrival. */
-    private Behavior<Command> startDue(int client) {
+    private Behavior<Command> startDueRequest(int client) {
         var schedule = schedules.get(client - 1);
         while (schedule.isDue(now())) {
-            var active = new Active(client, work.nextType(), schedule.take(), 0);
+            var active = new ActiveRequest(client, sideWorkload.nextType(), schedule.take(), 0);
             var deadline = active.arrival().plus(setup.workload().timeout());
             var router = session.router();
-            var key = work.nextKey();
+            var key = sideWorkload.nextKey();
             var route = router.apply(Optional.of(key));
             if (deadline.compareTo(now()) <= 0) {
                 complete(active, Optional.empty(), deadline, MeasuredRequest.CLIENT_TIMEOUT);
@@ -141,12 +150,12 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
         return stopIfDone();
     }
 
-    private Behavior<Command> attempt(Active active, Key key, Route route) {
+    private Behavior<Command> attempt(ActiveRequest active, Key key, Route route) {
         var node = route.coordinator().node();
-        return ask(active, key, route, work.next(active.type(), key, active.client(), node, now()));
+        return ask(active, key, route, sideWorkload.next(active.type(), key, active.client(), node, now()));
     }
 
-    private Behavior<Command> ask(Active active, Key key, Route route, SideWorkload.Ask ask) {
+    private Behavior<Command> ask(ActiveRequest active, Key key, Route route, SideWorkload.Ask ask) {
         var contact = route.coordinator();
         int client = active.client();
         var self = getContext().getSelf();
@@ -155,8 +164,9 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
                     self.tell(new Answered(client, replyContext.getSelf(), outcome));
                     return Behaviors.same();
                 }));
-        open.put(
-                client, new Open(active, key, ask, route, replyTo, ask.request().send(setup, contact, replyTo)));
+
+        var pending = ask.request().send(setup, contact, replyTo);
+        openRequests.put(client, new OpenRequest(active, key, ask, route, replyTo, pending));
         session.addInFlight(route, 1);
         timers.startSingleTimer(client, new TimedOut(client), setup.workload().timeout());
         return this;
@@ -164,7 +174,7 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
 
     private Behavior<Command> onAnswered(Answered answered) {
         int client = answered.client();
-        var request = open.get(client);
+        var request = openRequests.get(client);
         if (request == null || !request.replyTo().equals(answered.replyTo())) {
             return this;
         }
@@ -176,15 +186,15 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
                 : retryOrComplete(request, answered.outcome());
     }
 
-    private Behavior<Command> onTimedOut(TimedOut late) {
-        var request = Objects.requireNonNull(open.get(late.client()));
+    private Behavior<Command> onTimedOut(TimedOut timeout) {
+        var request = Objects.requireNonNull(openRequests.get(timeout.client()));
         close(request, Optional.empty());
         complete(request.active(), Optional.of(request.route().coordinator()), now(), MeasuredRequest.CLIENT_TIMEOUT);
-        return startDue(late.client());
+        return startDueRequest(timeout.client());
     }
 
     private Behavior<Command> onDisconnected(NodeId node) {
-        for (var request : List.copyOf(open.values())) {
+        for (var request : List.copyOf(openRequests.values())) {
             if (request.route().coordinator().node().equals(node)) {
                 close(request, Optional.empty());
                 retryOrComplete(request, TransportFailure.CLOSED);
@@ -193,26 +203,26 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
         return stopIfDone();
     }
 
-    private void close(Open request, Optional<RequestListener.Outcome> response) {
-        open.remove(request.active().client());
+    private void close(OpenRequest request, Optional<RequestListener.Outcome> response) {
+        openRequests.remove(request.active().client());
         timers.cancel(request.active().client());
         request.pending().onEnd(response);
         getContext().stop(request.replyTo());
         session.addInFlight(request.route(), -1);
     }
 
-    private Behavior<Command> retryOrComplete(Open request, RequestListener.Outcome outcome) {
+    private Behavior<Command> retryOrComplete(OpenRequest request, RequestListener.Outcome outcome) {
         var active = request.active();
         var retry = session.retry(request.route(), outcome, active.type());
         if (retry.isPresent()) {
-            var retried = new Active(active.client(), active.type(), active.arrival(), active.retries() + 1);
+            var retried = new ActiveRequest(active.client(), active.type(), active.arrival(), active.retries() + 1);
             return attempt(retried, request.key(), retry.get());
         }
         complete(active, Optional.of(request.route().coordinator()), now(), MeasuredRequest.errorOf(outcome));
-        return startDue(active.client());
+        return startDueRequest(active.client());
     }
 
-    private void complete(Active active, Optional<Contact> coordinator, Duration ended, String error) {
+    private void complete(ActiveRequest active, Optional<Contact> coordinator, Duration ended, String error) {
         var measured = new MeasuredRequest(
                 setup.workload().name(),
                 active.type(),
@@ -226,7 +236,7 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
                 Optional.empty(),
                 0);
         schedules.get(active.client() - 1).completed(measured);
-        counter.tell(new Clients.Completed(measured));
+        parent.tell(new Clients.Completed(measured));
     }
 
     private Duration now() {

@@ -34,25 +34,25 @@ final class Staleness {
      */
     private record Writes(NavigableMap<Duration, Duration> acknowledged, Queue<Duration> deletions) {}
 
-    private final Map<Long, Duration> issued = new HashMap<>();
-    private final Map<Integer, Writes> keys = new HashMap<>();
+    private final Map<Long, Duration> issueTimes = new HashMap<>();
+    private final Map<Integer, Writes> writesByKey = new HashMap<>();
 
     private Writes writesOf(WorkloadRequest request) {
-        return keys.computeIfAbsent(
+        return writesByKey.computeIfAbsent(
                 request.key(), any -> new Writes(new TreeMap<>(), new PriorityQueue<>(Comparator.reverseOrder())));
     }
 
     /** Records a new request, before its first attempt. */
     void issued(WorkloadRequest request, Duration now) {
         if (request instanceof Write write) {
-            issued.put(write.number(), now);
-            write.together().forEach(other -> issued.put(other.number(), now));
+            issueTimes.put(write.number(), now);
+            write.together().forEach(other -> issueTimes.put(other.number(), now));
         }
     }
 
     void began(Attempt attempt) {
         if (attempt.request() instanceof Write write && write.version().isDeletion()) {
-            writesOf(write).deletions().add(requireNonNull(issued.get(write.number())));
+            writesOf(write).deletions().add(requireNonNull(issueTimes.get(write.number())));
         }
     }
 
@@ -60,7 +60,7 @@ final class Staleness {
         if (!(attempt.request() instanceof Write write)) {
             return;
         }
-        var time = requireNonNull(issued.get(write.number()));
+        var time = requireNonNull(issueTimes.get(write.number()));
         var writes = writesOf(write);
         if (attempt.result().isSuccess() && writes.acknowledged().ceilingKey(time) == null) {
             writes.acknowledged().put(time, attempt.ended());
@@ -77,11 +77,13 @@ final class Staleness {
         }
         var writes = writesOf(read.request());
         // A client cannot tell which deletion it has read, so it assumes the newest.
-        var seen = found.value() == Attempt.Found.NOTHING ? writes.deletions().peek() : issued.get(found.value());
-        var missed = writes.acknowledged()
-                .ceilingEntry(Objects.requireNonNullElse(seen, INITIAL).plus(RESOLUTION));
-        return missed == null || missed.getValue().compareTo(read.began()) > 0
+        var readValueIssuedAt =
+                found.value() == Attempt.Found.NOTHING ? writes.deletions().peek() : issueTimes.get(found.value());
+        var firstMissedWrite = writes.acknowledged()
+                .ceilingEntry(
+                        Objects.requireNonNullElse(readValueIssuedAt, INITIAL).plus(RESOLUTION));
+        return firstMissedWrite == null || firstMissedWrite.getValue().compareTo(read.began()) > 0
                 ? Optional.empty()
-                : Optional.of(read.began().minus(missed.getValue()));
+                : Optional.of(read.began().minus(firstMissedWrite.getValue()));
     }
 }

@@ -62,6 +62,11 @@ public record TableRequests(TableId table, List<Key> keys, int valueBytes) {
     private static final int WAYS_TO_DELETE = 4;
     private static final int WAYS_TO_READ = 5;
 
+    // The positions of the columns in the result of a SELECT.
+    private static final int KEY_INDEX = 0;
+    private static final int CLUSTERING_INDEX = 1;
+    private static final int VALUE_INDEX = 2;
+
     /** The page sizes of range reads, in keys. */
     private static final List<Integer> PAGE_KEYS = List.of(2, 5, 300);
 
@@ -108,7 +113,7 @@ public record TableRequests(TableId table, List<Key> keys, int valueBytes) {
     }
 
     private Mutation mutation(Write write, long nowSeconds) {
-        return Mutation.of(table, content(keys.get(write.key()), write.version(), nowSeconds));
+        return Mutation.of(table, partitionUpdate(keys.get(write.key()), write.version(), nowSeconds));
     }
 
     private Node.Command command(WorkloadRequest.Read read, ActorRef<RequestListener.Outcome> replyTo) {
@@ -173,7 +178,7 @@ public record TableRequests(TableId table, List<Key> keys, int valueBytes) {
      * Builds the partition update of a write. A deletion uses a partition, row, range or cell tombstone; all look the
      * same to a reader.
      */
-    private Partition content(Key key, Version version, long nowSeconds) {
+    private Partition partitionUpdate(Key key, Version version, long nowSeconds) {
         long timestamp = version.timestamp();
         if (!version.isDeletion()) {
             var cell = Cell.live(COLUMN, timestamp, value(version.number(), valueBytes));
@@ -239,9 +244,11 @@ public record TableRequests(TableId table, List<Key> keys, int valueBytes) {
             return new Found(
                     partition.map(stored -> number(stored, nowSeconds)).orElse(Found.NOTHING), page.replicas());
         }
-        boolean isPart = request instanceof Write write
-                && !write.together().isEmpty(); // other writes of the batch may have been sent
-        return !isPart && (outcome instanceof Unavailable || outcome.result() == RequestListener.Result.REFUSED)
+
+        // A rejected batch may already have sent some of its writes.
+        boolean isBatch = request instanceof Write write && !write.together().isEmpty();
+        boolean isRejected = outcome instanceof Unavailable || outcome.result() == RequestListener.Result.REFUSED;
+        return isRejected && !isBatch
                 ? new Attempt.Refused(outcome.toString())
                 : new Attempt.Indeterminate(outcome.toString());
     }
@@ -285,17 +292,19 @@ public record TableRequests(TableId table, List<Key> keys, int valueBytes) {
         if (!update.deletion().isLive()) {
             statements.add(delete.apply(update.deletion().markedForDeleteAt()));
         }
-        update.rangeTombstones()
-                .forEach(range -> statements.add(
-                        delete.apply(range.deletion().markedForDeleteAt()) + " AND " + cql(List.of(range.slice()))));
+        for (var range : update.rangeTombstones()) {
+            statements.add(delete.apply(range.deletion().markedForDeleteAt()) + " AND " + cql(List.of(range.slice())));
+        }
         for (var row : update.rows()) {
             var name = blob(row.clustering());
             var cell = row.cell(COLUMN);
             long timestamp = cell.map(Cell::timestamp).orElse(row.deletion().markedForDeleteAt());
-            statements.add(cell.filter(candidate -> candidate.isLive(0))
-                    .map(live -> "INSERT INTO " + quoted(table) + " (key, column1, value) VALUES (" + key + ", " + name
-                            + ", " + blob(live.value()) + ") USING TIMESTAMP " + timestamp)
-                    .orElse(delete.apply(timestamp) + " AND column1 = " + name));
+            if (cell.isPresent() && cell.get().isLive(0)) {
+                statements.add("INSERT INTO " + quoted(table) + " (key, column1, value) VALUES (" + key + ", " + name
+                        + ", " + blob(cell.get().value()) + ") USING TIMESTAMP " + timestamp);
+            } else {
+                statements.add(delete.apply(timestamp) + " AND column1 = " + name);
+            }
         }
         return statements;
     }
@@ -319,11 +328,11 @@ public record TableRequests(TableId table, List<Key> keys, int valueBytes) {
 
     /** Returns the restriction to one inclusive slice, or to several single rows. */
     private static String cql(List<Slice> slices) {
-        var firsts =
+        var sliceStarts =
                 slices.stream().map(slice -> blob(slice.from().clustering())).toList();
         return slices.size() > 1
-                ? "column1 IN (" + String.join(", ", firsts) + ")"
-                : "column1 >= " + firsts.get(0) + " AND column1 <= "
+                ? "column1 IN (" + String.join(", ", sliceStarts) + ")"
+                : "column1 >= " + sliceStarts.get(0) + " AND column1 <= "
                         + blob(slices.get(0).to().clustering());
     }
 
@@ -342,10 +351,13 @@ public record TableRequests(TableId table, List<Key> keys, int valueBytes) {
     /** Returns the partitions with the rows that the CQL statement of a read has returned, in token order. */
     static List<Partition> partitions(Partitioner partitioner, List<List<Bytes>> result) {
         var rows = new TreeMap<Key, List<Row>>();
-        result.stream()
-                .sorted(Comparator.comparing(row -> row.get(1)))
-                .forEach(row -> rows.computeIfAbsent(Key.of(partitioner, row.get(0)), any -> new ArrayList<>())
-                        .add(Row.of(row.get(1), Cell.live(COLUMN, 0, row.get(2)))));
+        var byClustering = result.stream()
+                .sorted(Comparator.comparing(row -> row.get(CLUSTERING_INDEX)))
+                .toList();
+        for (var row : byClustering) {
+            rows.computeIfAbsent(Key.of(partitioner, row.get(KEY_INDEX)), any -> new ArrayList<>())
+                    .add(Row.of(row.get(CLUSTERING_INDEX), Cell.live(COLUMN, 0, row.get(VALUE_INDEX))));
+        }
         return rows.entrySet().stream()
                 .map(entry -> Partition.of(entry.getKey(), entry.getValue()))
                 .toList();

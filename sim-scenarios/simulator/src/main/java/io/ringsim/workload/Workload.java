@@ -122,6 +122,11 @@ public record Workload(
      */
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(12);
 
+    private static final int DEFAULT_CLIENTS = 5;
+    private static final int DEFAULT_REQUESTS_PER_SECOND = 20;
+    private static final int DEFAULT_VALUE_BYTES = 100;
+    private static final Duration DEFAULT_DURATION = Duration.ofSeconds(30);
+
     /** The minimum value size, in bytes. Each value starts with the number of its write. */
     @API(status = API.Status.INTERNAL)
     public static final int VALUE_BYTES_MIN = Long.BYTES;
@@ -212,8 +217,8 @@ public record Workload(
     public static Workload on(TableId table) {
         return new Workload(
                 table,
-                5,
-                RequestRate.of(20),
+                DEFAULT_CLIENTS,
+                RequestRate.of(DEFAULT_REQUESTS_PER_SECOND),
                 Mix.DEFAULTS,
                 KeyChoice.DEFAULTS,
                 List.of(ConsistencyLevel.QUORUM),
@@ -222,8 +227,8 @@ public record Workload(
                 ClientPolicy.DEFAULTS,
                 0,
                 Duration.ZERO,
-                100,
-                Duration.ofSeconds(30),
+                DEFAULT_VALUE_BYTES,
+                DEFAULT_DURATION,
                 UNLIMITED,
                 Optional.empty(),
                 DEFAULT_NAME,
@@ -347,25 +352,33 @@ public record Workload(
      */
     @API(status = API.Status.INTERNAL)
     public List<ConsistencyLevel> levelsOf(RequestType type) {
-        boolean writes = generator.isPresent() || mix.writes() + mix.deletes() > 0;
-        boolean reads = generator.isPresent() || mix.writes() + mix.deletes() < 1;
-        boolean isMain = switch (type) {
-            case WRITE -> writes;
-            case BATCH -> writes && mix.batches() > 0;
-            case READ -> reads && mix.scans() < 1;
-            case SCAN -> reads && mix.scans() > 0;
-            default -> false;
-        };
         var levels = new ArrayList<ConsistencyLevel>();
-        if (isMain) {
+        if (isSentByMainClients(type)) {
             levels.addAll(type.isRead() ? readLevels : writeLevels);
         }
-        if ((mix.adds() > 0 && addTypes().contains(type))
-                || (mix.statements() > 0 && (type == RequestType.SCHEMA || STATEMENT_TYPES.contains(type)))
-                || (mix.queues() > 0 && (type == RequestType.READ || type == RequestType.WRITE))) {
+        if (isSentBySideClients(type)) {
             levels.add(SideWorkload.levelOf(type));
         }
         return List.copyOf(levels);
+    }
+
+    private boolean isSentByMainClients(RequestType type) {
+        boolean hasWrites = generator.isPresent() || mix.writes() + mix.deletes() > 0;
+        boolean hasReads = generator.isPresent() || mix.writes() + mix.deletes() < 1;
+        return switch (type) {
+            case WRITE -> hasWrites;
+            case BATCH -> hasWrites && mix.batches() > 0;
+            case READ -> hasReads && mix.scans() < 1;
+            case SCAN -> hasReads && mix.scans() > 0;
+            default -> false;
+        };
+    }
+
+    private boolean isSentBySideClients(RequestType type) {
+        boolean isAdd = mix.adds() > 0 && addTypes().contains(type);
+        boolean isStatement = mix.statements() > 0 && (type == RequestType.SCHEMA || STATEMENT_TYPES.contains(type));
+        boolean isQueueRequest = mix.queues() > 0 && (type == RequestType.READ || type == RequestType.WRITE);
+        return isAdd || isStatement || isQueueRequest;
     }
 
     /** {@return why this workload cannot run in one scenario with another, or empty if it can} */
@@ -374,12 +387,13 @@ public record Workload(
         if (name.equals(other.name)) {
             return Optional.of("a workload named '" + name + "' has already been started; give this one another name");
         }
-        return table.equals(other.table)
-                        && keys.spread() == KeyChoice.Spread.ON_TOKENS
-                        && other.keys.spread() == KeyChoice.Spread.ON_TOKENS
-                ? Optional.of(
-                        "workloads " + other.name + " and " + name + " would overwrite each other's on-tokens keys")
-                : Optional.empty();
+        boolean areBothOnTokens =
+                keys.spread() == KeyChoice.Spread.ON_TOKENS && other.keys.spread() == KeyChoice.Spread.ON_TOKENS;
+        if (areBothOnTokens && table.equals(other.table)) {
+            return Optional.of(
+                    "workloads " + other.name + " and " + name + " would overwrite each other's on-tokens keys");
+        }
+        return Optional.empty();
     }
 
     /** Returns the start of the names of this workload's keys. */

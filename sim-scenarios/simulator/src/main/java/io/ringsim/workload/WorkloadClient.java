@@ -84,15 +84,15 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
      * @param retries the number of attempts after the first
      * @param failures how often the driver has given up on the request
      */
-    private record Active(WorkloadRequest request, Duration arrival, int retries, int failures) {}
+    private record ActiveRequest(WorkloadRequest request, Duration arrival, int retries, int failures) {}
 
     /**
      * A message to a coordinator that is waiting for its response.
      *
      * @param attempts the attempt, followed by those for the other writes of its batch
      */
-    private record Sent(
-            Active active,
+    private record SentRequest(
+            ActiveRequest active,
             List<Attempt> attempts,
             Route route,
             Connection connection,
@@ -107,13 +107,13 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
     private final Clock clock;
     private final TimerScheduler<Command> timers;
     private final int openMax;
-    private final ArrayDeque<Connection> idle = new ArrayDeque<>();
-    private final Map<Integer, Sent> sent = new TreeMap<>();
+    private final ArrayDeque<Connection> idleConnections = new ArrayDeque<>();
+    private final Map<Integer, SentRequest> sentRequests = new TreeMap<>();
     /** The requests that have timed out, by connection. As in the driver, they count as in flight until a response. */
-    private final Map<Integer, Sent> orphans = new TreeMap<>();
+    private final Map<Integer, SentRequest> orphans = new TreeMap<>();
 
-    private final Map<Long, Active> backingOff = new TreeMap<>();
-    private int connections;
+    private final Map<Long, ActiveRequest> pendingRetries = new TreeMap<>();
+    private int connectionCount;
 
     private WorkloadClient(ActorContext<Command> context, TimerScheduler<Command> timers, Setup setup) {
         super(context);
@@ -121,7 +121,7 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
         this.workload = setup.shared().workload();
         this.table = setup.shared().table();
         this.schedule = setup.schedule();
-        this.session = new ClientSession(setup.shared(), isFinal(), setup.random());
+        this.session = new ClientSession(setup.shared(), isForFinalReads(), setup.random());
         this.staleness = setup.shared().handle().staleness();
         this.clock = Clock.of(context.getSystem());
         this.timers = timers;
@@ -136,7 +136,7 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
     @Override
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
-                .onMessageEquals(Arrived.INSTANCE, this::startDue)
+                .onMessageEquals(Arrived.INSTANCE, this::startDueRequests)
                 .onMessage(Answered.class, this::onAnswered)
                 .onMessage(TimedOut.class, this::onTimedOut)
                 .onMessage(Disconnected.class, closed -> onDisconnected(closed.node()))
@@ -150,67 +150,76 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
         return clock.now().minus(setup.shared().begin());
     }
 
-    private boolean isFinal() {
+    private boolean isForFinalReads() {
         return setup.requests() instanceof FinalReads;
     }
 
     /** Starts the requests that have arrived, as far as the limit allows, and waits for the next arrival. */
-    private Behavior<Command> startDue() {
+    private Behavior<Command> startDueRequests() {
         var now = now();
-        while (schedule.isDue(now.minus(workload.timeout()))) {
-            take(key -> Duration.ZERO)
-                    .ifPresent(late -> complete(
-                            late,
-                            Optional.empty(),
-                            late.arrival().plus(workload.timeout()),
-                            MeasuredRequest.CLIENT_TIMEOUT,
-                            Optional.empty()));
-        }
-        while (schedule.isDue(now) && sent.size() + backingOff.size() < openMax) {
-            var router = session.router();
-            IntFunction<Duration> clockAhead =
-                    key -> router.apply(Optional.of(table.keys().get(key)))
-                            .map(route -> route.coordinator().clockAhead())
-                            .orElse(Duration.ZERO);
-            take(clockAhead).ifPresent(active -> attempt(active, router.apply(table.routingKey(active.request()))));
+        failOverdueRequests(now);
+        while (schedule.isDue(now) && sentRequests.size() + pendingRetries.size() < openMax) {
+            startNextRequest();
         }
         if (!schedule.isDue(now) && !timers.isTimerActive(Arrived.INSTANCE)) {
             schedule.next().ifPresent(next -> timers.startSingleTimer(Arrived.INSTANCE, next.minus(now)));
         }
-        return schedule.isOver() && sent.isEmpty() && backingOff.isEmpty() ? Behaviors.stopped() : this;
+
+        boolean hasOpenRequests = !sentRequests.isEmpty() || !pendingRetries.isEmpty();
+        return schedule.isOver() && !hasOpenRequests ? Behaviors.stopped() : this;
     }
 
-    private Optional<Active> take(IntFunction<Duration> clockAhead) {
+    /** Fails the requests that could not be sent within the timeout. */
+    private void failOverdueRequests(Duration now) {
+        while (schedule.isDue(now.minus(workload.timeout()))) {
+            take(key -> Duration.ZERO).ifPresent(overdue -> {
+                var deadline = overdue.arrival().plus(workload.timeout());
+                complete(overdue, Optional.empty(), deadline, MeasuredRequest.CLIENT_TIMEOUT, Optional.empty());
+            });
+        }
+    }
+
+    private void startNextRequest() {
+        var router = session.router();
+        IntFunction<Duration> clockAhead =
+                key -> router.apply(Optional.of(table.keys().get(key)))
+                        .map(route -> route.coordinator().clockAhead())
+                        .orElse(Duration.ZERO);
+        take(clockAhead).ifPresent(active -> attempt(active, router.apply(table.routingKey(active.request()))));
+    }
+
+    /** Removes the next arrival from the schedule, and returns its request. Ends the schedule if there are no more. */
+    private Optional<ActiveRequest> take(IntFunction<Duration> clockAhead) {
         var arrival = schedule.take();
         var request = setup.requests().next(clockAhead);
         if (request.isEmpty()) {
             schedule.endAt(arrival);
         }
         request.ifPresent(next -> staleness.issued(next, now()));
-        return request.map(next -> new Active(next, arrival, 0, 0));
+        return request.map(next -> new ActiveRequest(next, arrival, 0, 0));
     }
 
-    private void attempt(Active active, Optional<Route> chosen) {
-        if (chosen.isEmpty()) {
+    private void attempt(ActiveRequest active, Optional<Route> firstRoute) {
+        if (firstRoute.isEmpty()) {
             retryOrComplete(active, Optional.empty(), MeasuredRequest.NO_COORDINATOR);
             return;
         }
-        var route = chosen.get();
+        var route = firstRoute.get();
         var contact = route.coordinator();
-        var attempts = new ArrayList<>(List.of(began(setup.number(), active.request(), contact)));
+        var attempts = new ArrayList<>(List.of(beginAttempt(setup.number(), active.request(), contact)));
         if (active.request() instanceof WorkloadRequest.Write write) {
             for (var other : write.together()) {
                 // recorded as a concurrent write of another client
-                attempts.add(began(setup.number() + attempts.size() * workload.clients(), other, contact));
+                attempts.add(beginAttempt(setup.number() + attempts.size() * workload.clients(), other, contact));
             }
         }
-        var connection = idle.isEmpty() ? connect() : idle.pop();
+        var connection = idleConnections.isEmpty() ? connect() : idleConnections.pop();
         long seconds = clock.instant().plus(contact.clockAhead()).getEpochSecond();
         session.addInFlight(route, 1);
         send(active, attempts, route, connection, table.command(active.request(), connection.replyTo(), seconds));
     }
 
-    private Attempt began(int client, WorkloadRequest request, Contact contact) {
+    private Attempt beginAttempt(int client, WorkloadRequest request, Contact contact) {
         var now = now();
         var attempt = new Attempt(
                 client,
@@ -227,7 +236,7 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
     }
 
     private Connection connect() {
-        int number = ++connections;
+        int number = ++connectionCount;
         var self = getContext().getSelf();
         return new Connection(number, getContext().spawnAnonymous(Behaviors.receiveMessage(outcome -> {
             self.tell(new Answered(number, outcome));
@@ -235,16 +244,17 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
         })));
     }
 
-    private void send(Active active, List<Attempt> attempts, Route route, Connection connection, Node.Command command) {
+    private void send(
+            ActiveRequest active, List<Attempt> attempts, Route route, Connection connection, Node.Command command) {
         var contact = route.coordinator();
-        var pending = setup.shared().handle().observer().onRequest(contact.node(), command, isFinal());
-        sent.put(connection.number(), new Sent(active, attempts, route, connection, pending));
+        var pending = setup.shared().handle().observer().onRequest(contact.node(), command, isForFinalReads());
+        sentRequests.put(connection.number(), new SentRequest(active, attempts, route, connection, pending));
         contact.actor().tell(command);
         timers.startSingleTimer(new TimedOut(connection.number()), workload.timeout());
     }
 
     private Behavior<Command> onAnswered(Answered answered) {
-        var open = sent.remove(answered.connection());
+        var open = sentRequests.remove(answered.connection());
         if (open == null) {
             Optional.ofNullable(orphans.remove(answered.connection())).ifPresent(this::close);
             return this;
@@ -254,43 +264,47 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
         open.pending().onEnd(Optional.of(outcome));
         var nextPage = table.nextPage(request, outcome, open.connection().replyTo());
         if (nextPage.isPresent()) {
-            // each page is read from the replicas in the coordinator's ring view at that time
-            var coordinator = setup.shared().handle().contacts().stream()
-                    .filter(now -> now.actor().equals(open.route().coordinator().actor()))
-                    .findFirst()
-                    .orElse(open.route().coordinator());
-            var route = new Route(coordinator, open.route().plan());
-            send(open.active(), open.attempts(), route, open.connection(), nextPage.get());
+            send(open.active(), open.attempts(), withCurrentView(open.route()), open.connection(), nextPage.get());
             return this;
         }
+
         timers.cancel(new TimedOut(answered.connection()));
-        idle.push(open.connection());
+        idleConnections.push(open.connection());
         session.addInFlight(open.route(), -1);
-        ended(open, outcome);
-        return startDue();
+        onOutcome(open, outcome);
+        return startDueRequests();
+    }
+
+    /** Updates the route for another page, which is read from the replicas in the coordinator's ring view at that time. */
+    private Route withCurrentView(Route route) {
+        var coordinator = setup.shared().handle().contacts().stream()
+                .filter(contact -> contact.actor().equals(route.coordinator().actor()))
+                .findFirst()
+                .orElse(route.coordinator());
+        return new Route(coordinator, route.plan());
     }
 
     private Behavior<Command> onTimedOut(TimedOut late) {
-        var open = Objects.requireNonNull(sent.remove(late.connection()));
+        var open = Objects.requireNonNull(sentRequests.remove(late.connection()));
         open.pending().onEnd(Optional.empty());
         orphans.put(late.connection(), open);
-        report(open, Attempt.ClientTimeout.INSTANCE);
+        endAttempts(open, Attempt.ClientTimeout.INSTANCE);
         retryOrComplete(open.active(), Optional.of(open.route().coordinator()), MeasuredRequest.CLIENT_TIMEOUT);
-        return startDue();
+        return startDueRequests();
     }
 
     private Behavior<Command> onDisconnected(NodeId node) {
         removeAll(orphans, node).forEach(this::close);
-        for (var open : removeAll(sent, node)) {
+        for (var open : removeAll(sentRequests, node)) {
             timers.cancel(new TimedOut(open.connection().number()));
             open.pending().onEnd(Optional.empty());
             close(open);
-            ended(open, TransportFailure.CLOSED);
+            onOutcome(open, TransportFailure.CLOSED);
         }
-        return startDue();
+        return startDueRequests();
     }
 
-    private static List<Sent> removeAll(Map<Integer, Sent> requests, NodeId coordinator) {
+    private static List<SentRequest> removeAll(Map<Integer, SentRequest> requests, NodeId coordinator) {
         var removed = requests.values().stream()
                 .filter(open -> open.route().coordinator().node().equals(coordinator))
                 .toList();
@@ -298,19 +312,20 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
         return removed;
     }
 
-    private void close(Sent open) {
+    private void close(SentRequest open) {
         session.addInFlight(open.route(), -1);
         getContext().stop(open.connection().replyTo());
     }
 
-    private void ended(Sent open, RequestListener.Outcome outcome) {
+    private void onOutcome(SentRequest open, RequestListener.Outcome outcome) {
         var active = open.active();
         var request = active.request();
         var result = table.result(request, outcome, clock.instant().getEpochSecond());
-        report(open, result);
+        endAttempts(open, result);
+
         var retry = session.retry(open.route(), outcome, RequestType.of(request));
         if (retry.isPresent()) {
-            attempt(new Active(request, active.arrival(), active.retries() + 1, active.failures()), retry);
+            attempt(new ActiveRequest(request, active.arrival(), active.retries() + 1, active.failures()), retry);
         } else if (result.isSuccess()) {
             var age = staleness.of(open.attempts().get(0), result);
             complete(active, Optional.of(open.route().coordinator()), now(), "", age);
@@ -319,7 +334,7 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
         }
     }
 
-    private void report(Sent open, Attempt.Result result) {
+    private void endAttempts(SentRequest open, Attempt.Result result) {
         var view = open.route().coordinator().view();
         for (var attempt : open.attempts()) {
             var ended = attempt.ended(now(), result);
@@ -329,12 +344,13 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
     }
 
     /** Completes a request that has failed in the driver, unless the application sends it again. */
-    private void retryOrComplete(Active active, Optional<Contact> coordinator, String error) {
+    private void retryOrComplete(ActiveRequest active, Optional<Contact> coordinator, String error) {
         int failures = active.failures() + 1;
         var retry = setup.requests().retry(active.request(), failures);
         if (retry.isPresent()) {
-            backingOff.put(
-                    retry.get().number(), new Active(retry.get(), active.arrival(), active.retries() + 1, failures));
+            pendingRetries.put(
+                    retry.get().number(),
+                    new ActiveRequest(retry.get(), active.arrival(), active.retries() + 1, failures));
             timers.startSingleTimer(new Retry(retry.get().number()), ArrivalSchedule.BACKOFF);
         } else {
             complete(active, coordinator, now(), error, Optional.empty());
@@ -342,13 +358,13 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
     }
 
     private Behavior<Command> onRetry(Retry retry) {
-        var active = Objects.requireNonNull(backingOff.remove(retry.request()));
+        var active = Objects.requireNonNull(pendingRetries.remove(retry.request()));
         attempt(active, session.router().apply(table.routingKey(active.request())));
-        return startDue();
+        return startDueRequests();
     }
 
     private void complete(
-            Active active, Optional<Contact> coordinator, Duration ended, String error, Optional<Duration> age) {
+            ActiveRequest active, Optional<Contact> coordinator, Duration ended, String error, Optional<Duration> age) {
         var request = active.request();
         var measured = new MeasuredRequest(
                 workload.name(),
@@ -372,11 +388,11 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
         } else {
             schedule.resume(now());
         }
-        return startDue();
+        return startDueRequests();
     }
 
     private Behavior<Command> onFinish() {
         schedule.endAt(now());
-        return startDue();
+        return startDueRequests();
     }
 }

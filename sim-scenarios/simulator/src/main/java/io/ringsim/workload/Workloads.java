@@ -32,12 +32,12 @@ public final class Workloads implements RingObserver {
     /** Keeps those facts about the age of a view that can excuse a response. */
     private final UnaryOperator<Contact> withExcuses;
 
-    private final List<RunningWorkload> running = new ArrayList<>();
+    private final List<RunningWorkload> startedWorkloads = new ArrayList<>();
     private final RingViews views;
     private final CqlTransport cqlTransport;
     private final Map<NodeId, CqlClient> connections = new HashMap<>();
 
-    private final SortedMap<NodeId, Duration> lastPaused = new TreeMap<>();
+    private final SortedMap<NodeId, Duration> pauseStarts = new TreeMap<>();
 
     public Workloads(RunningRing ring, RingViews views, UnaryOperator<Contact> withExcuses) {
         this.withExcuses = withExcuses;
@@ -62,23 +62,25 @@ public final class Workloads implements RingObserver {
         if (workload.transport() == Workload.Transport.CQL && !ring.deployment().servesCql()) {
             throw new IllegalArgumentException("only whole hosts have CQL servers; use membership akka-cluster");
         }
-        workload.datacenter().ifPresent(home -> {
-            if (ring.nodes().stream()
-                            .noneMatch(node -> node.location().datacenter().equals(home))
-                    && joining.isEmpty()) {
-                throw new IllegalArgumentException("the workload's datacenter " + home + " has no node");
-            }
-        });
+        var datacenter = workload.datacenter();
+        if (datacenter.isPresent() && !hasNodeIn(datacenter.get()) && joining.isEmpty()) {
+            throw new IllegalArgumentException("the workload's datacenter " + datacenter.get() + " has no node");
+        }
 
         var tokens = new ArrayList<>(joining);
         ring.nodes().forEach(node -> tokens.addAll(node.tokens()));
-        var random = ring.simulation().randomness().fork("clients of " + table + " " + running.size());
+        var random = ring.simulation().randomness().fork("clients of " + table + " " + startedWorkloads.size());
         var requests = TableRequests.of(workload, ring.design().partitioner(), tokens, random);
         return new RunningWorkload(ring, this, workload, requests, random);
     }
 
+    private boolean hasNodeIn(String datacenter) {
+        return ring.nodes().stream()
+                .anyMatch(node -> node.location().datacenter().equals(datacenter));
+    }
+
     void started(RunningWorkload clients) {
-        running.add(clients);
+        startedWorkloads.add(clients);
     }
 
     /** Returns an open connection to a running node for CQL statements. On a host it uses the native protocol. */
@@ -105,7 +107,7 @@ public final class Workloads implements RingObserver {
                 connection.close("the node has stopped"); // after a power loss, only a driver's heartbeat would notice
             }
         } else if (node.isPaused()) {
-            lastPaused.put(node.id(), now);
+            pauseStarts.put(node.id(), now);
             ring.simulation().events().schedule(HEARTBEAT_FAILURE.toNanos(), () -> {
                 if (missesHeartbeats(node)) {
                     disconnect(node.id());
@@ -150,14 +152,14 @@ public final class Workloads implements RingObserver {
 
     /** Returns whether clients have closed their connections to a paused node. */
     public boolean missesHeartbeats(NodeInspector node) {
-        return node.isPaused()
-                && ring.now()
-                                .minus(lastPaused.getOrDefault(node.id(), ring.now()))
-                                .compareTo(HEARTBEAT_FAILURE)
-                        >= 0;
+        if (!node.isPaused()) {
+            return false;
+        }
+        var pauseLength = ring.now().minus(pauseStarts.getOrDefault(node.id(), ring.now()));
+        return pauseLength.compareTo(HEARTBEAT_FAILURE) >= 0;
     }
 
     private void disconnect(NodeId node) {
-        running.forEach(clients -> clients.tell(new Clients.Disconnected(node)));
+        startedWorkloads.forEach(clients -> clients.tell(new Clients.Disconnected(node)));
     }
 }

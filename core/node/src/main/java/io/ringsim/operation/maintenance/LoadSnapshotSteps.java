@@ -53,7 +53,12 @@ public final class LoadSnapshotSteps {
     private final RingKnowledge start;
     private final List<SessionResult> sessions = new ArrayList<>();
 
-    private LoadSnapshotSteps(OperationContext operation, LoadSnapshot request, Steps steps, TopologyOperations topology, RingKnowledge start) {
+    private LoadSnapshotSteps(
+            OperationContext operation,
+            LoadSnapshot request,
+            Steps steps,
+            TopologyOperations topology,
+            RingKnowledge start) {
         this.operation = operation;
         this.request = request;
         this.steps = steps;
@@ -62,7 +67,11 @@ public final class LoadSnapshotSteps {
     }
 
     public static Behavior<Command> begin(
-            OperationContext operation, Steps steps, TopologyOperations topology, LoadSnapshot request, RingKnowledge knowledge) {
+            OperationContext operation,
+            Steps steps,
+            TopologyOperations topology,
+            LoadSnapshot request,
+            RingKnowledge knowledge) {
         return topology.refresh(
                 knowledge, confirmed -> new LoadSnapshotSteps(operation, request, steps, topology, confirmed).find());
     }
@@ -251,7 +260,8 @@ public final class LoadSnapshotSteps {
             sessions.addAll(finished.sessions());
             return finished.succeeded()
                     ? next.apply(later)
-                    : steps.ended(new Operation.Failed(Operation.Failed.describe(finished.sessions()) + REPEAT, sessions));
+                    : steps.ended(
+                            new Operation.Failed(Operation.Failed.describe(finished.sessions()) + REPEAT, sessions));
         });
     }
 

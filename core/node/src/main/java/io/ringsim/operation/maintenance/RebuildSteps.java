@@ -30,7 +30,11 @@ public final class RebuildSteps {
     }
 
     public static Behavior<Command> begin(
-            OperationContext operation, Steps steps, TopologyOperations topology, Rebuild request, RingKnowledge knowledge) {
+            OperationContext operation,
+            Steps steps,
+            TopologyOperations topology,
+            Rebuild request,
+            RingKnowledge knowledge) {
         return steps.awaitSchema(
                 knowledge,
                 agreed -> topology.awaitReplicas(

@@ -58,7 +58,11 @@ public final class RepairSteps {
     }
 
     public static Behavior<Command> begin(
-            OperationContext operation, Steps steps, TopologyOperations topology, Repair request, RingKnowledge knowledge) {
+            OperationContext operation,
+            Steps steps,
+            TopologyOperations topology,
+            Repair request,
+            RingKnowledge knowledge) {
         return topology.awaitReplicas(knowledge, new RepairSteps(operation, steps, request)::start);
     }
 

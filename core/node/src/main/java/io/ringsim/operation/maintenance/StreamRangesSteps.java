@@ -17,7 +17,8 @@ import io.ringsim.spi.RangeStreamer;
 import java.util.Optional;
 
 /** The steps of a {@link StreamRanges} request: one stream plan to the target, whose progress is not saved. */
-public record StreamRangesSteps(OperationContext operation, Steps steps, TopologyOperations topology, StreamRanges request) {
+public record StreamRangesSteps(
+        OperationContext operation, Steps steps, TopologyOperations topology, StreamRanges request) {
     public Behavior<Command> begin(RingKnowledge knowledge) {
         return topology.refresh(knowledge, newest -> topology.awaitReplicas(newest, this::stream));
     }

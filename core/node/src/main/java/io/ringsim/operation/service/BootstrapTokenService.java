@@ -26,7 +26,8 @@ public final class BootstrapTokenService extends AbstractBehavior<BootstrapToken
      * Requests the token that splits a member's primary range by key count. There is no reply if the member does not
      * respond.
      */
-    public record RequestToken(NodeId member, TokenRange range, ActorRef<? super Operation.BootstrapTokenChosen> replyTo)
+    public record RequestToken(
+            NodeId member, TokenRange range, ActorRef<? super Operation.BootstrapTokenChosen> replyTo)
             implements Command {}
 
     private record FromPeer(NodeId peer, TokenMessage message) implements Command {}

@@ -20,7 +20,8 @@ import java.util.List;
  * The steps of Cassandra's {@code Gossiper.assassinateEndpoint}: sleep for the ring delay and verify that the node is
  * still dead, gossip the node as REMOVED with a higher generation, and wait for that state to propagate.
  */
-public record AssassinateSteps(OperationContext operation, Steps steps, TopologyOperations topology, Assassinate request) {
+public record AssassinateSteps(
+        OperationContext operation, Steps steps, TopologyOperations topology, Assassinate request) {
     private static final Duration PROPAGATION_DELAY = Duration.ofSeconds(4);
 
     public Behavior<Command> begin(RingKnowledge knowledge) {

@@ -82,7 +82,11 @@ public final class RemoveNodeSteps {
      * @param removals the removal actor of the coordinating node
      */
     public RemoveNodeSteps(
-            OperationContext operation, Steps steps, TopologyOperations topology, ActorRef<Removals.Command> removals, RemoveNode request) {
+            OperationContext operation,
+            Steps steps,
+            TopologyOperations topology,
+            ActorRef<Removals.Command> removals,
+            RemoveNode request) {
         this.operation = operation;
         this.steps = steps;
         this.topology = topology;

@@ -28,7 +28,10 @@ public final class FileHooks {
         boolean isReal = file instanceof Path path
                 ? path.getFileSystem().equals(FileSystems.getDefault())
                 : file instanceof File || file instanceof String;
-        if (isReal && world != null && !world.isInDriverProcess() && !world.process().hasWrittenRealFile()) {
+        if (isReal
+                && world != null
+                && !world.isInDriverProcess()
+                && !world.process().hasWrittenRealFile()) {
             var code = StackWalker.getInstance()
                     .walk(frames -> frames.dropWhile(
                                     frame -> frame.getClassName().equals(FileHooks.class.getName()))

@@ -27,8 +27,8 @@ public final class FutureHooks {
             new DelegatingExecutor(COMMON_POOL, (world, stage) -> world.submit(stage::run));
     private static final DelegatingExecutor TASKS =
             new DelegatingExecutor(COMMON_POOL, (world, task) -> world.threads().execute(task));
-    private static final DelegatingExecutor GLOBAL =
-            new DelegatingExecutor(ExecutionContext$.MODULE$.global(), (world, task) -> world.threads().execute(task));
+    private static final DelegatingExecutor GLOBAL = new DelegatingExecutor(
+            ExecutionContext$.MODULE$.global(), (world, task) -> world.threads().execute(task));
 
     private FutureHooks() {}
 

@@ -30,8 +30,7 @@ final class PoolBinding {
         this.policy = policy;
         // The dispatchers of an actor system that is not simulated must not run some of its actors in a simulation.
         this.isAlwaysReal = type.getName().startsWith(AkkaNames.PACKAGE + "dispatch.") && world == null;
-        this.owner =
-                world == null || world.initializers().isRunning() ? null : new WeakReference<>(in(world, true));
+        this.owner = world == null || world.initializers().isRunning() ? null : new WeakReference<>(in(world, true));
     }
 
     /** Binds a pool that no simulation owns. */

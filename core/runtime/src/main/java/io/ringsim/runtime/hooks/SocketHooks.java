@@ -36,11 +36,10 @@ public final class SocketHooks {
     public static void refuse(String call) {
         var world = World.current();
         if (world != null && world.isRunningThread() && world.isInTurn()) {
-            var violation = world.violation(
-                    "an actor or task used the real network or started a process with " + call
-                            + ": the result and its timing would be nondeterministic."
-                            + " Replace the client with a fake, or use akka.io.Tcp or java.nio.channels.SocketChannel, which are simulated, or mark the code"
-                            + " @RealWorld, or exclude it with the agent option exclude=PACKAGE");
+            var violation = world.violation("an actor or task used the real network or started a process with " + call
+                    + ": the result and its timing would be nondeterministic."
+                    + " Replace the client with a fake, or use akka.io.Tcp or java.nio.channels.SocketChannel, which are simulated, or mark the code"
+                    + " @RealWorld, or exclude it with the agent option exclude=PACKAGE");
             if (world.mayWaitForever()) {
                 TimeHooks.giveWay(); // ends the step, because a library's I/O loop would catch the violation and retry
             }

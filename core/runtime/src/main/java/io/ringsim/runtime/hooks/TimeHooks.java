@@ -37,7 +37,9 @@ public final class TimeHooks {
 
     public static long nanoTime() {
         var world = World.current();
-        return world == null ? System.nanoTime() : world.nanos() - world.initializers().startNanos();
+        return world == null
+                ? System.nanoTime()
+                : world.nanos() - world.initializers().startNanos();
     }
 
     public static long currentTimeMillis() {

@@ -134,8 +134,7 @@ final class WorldExecutor extends AbstractExecutorService implements World.Closi
 
     private void checkCanSubmit(Runnable task) {
         if (!world.isRunningThread()) {
-            throw world.externalCall(
-                    "the task " + task.getClass().getName() + " for a simulated executor");
+            throw world.externalCall("the task " + task.getClass().getName() + " for a simulated executor");
         }
         if (world.isClosed()) {
             throw new RejectedExecutionException("the simulation is closed");

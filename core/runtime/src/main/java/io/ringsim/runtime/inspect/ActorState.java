@@ -83,9 +83,7 @@ public record ActorState(ActorCell actor, Object object, String field, boolean i
         }
         while (!actors.isEmpty()) {
             if (actors.remove() instanceof ActorRefWithCell local && local.underlying() instanceof ActorCell cell) {
-                var state = cell.actor() != null && isSimulated.test(cell)
-                        ? search(cell, target, callback)
-                        : null;
+                var state = cell.actor() != null && isSimulated.test(cell) ? search(cell, target, callback) : null;
                 if (state != null) {
                     return Optional.of(state);
                 }

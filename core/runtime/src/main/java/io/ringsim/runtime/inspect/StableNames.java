@@ -8,7 +8,8 @@ import java.util.regex.Pattern;
  */
 public final class StableNames {
     private static final String RUNTIME = "io.ringsim.runtime.";
-    private static final Pattern LAYER = Pattern.compile("^" + Pattern.quote(RUNTIME) + "(hooks|persistence|socket|provider)\\.");
+    private static final Pattern LAYER =
+            Pattern.compile("^" + Pattern.quote(RUNTIME) + "(hooks|persistence|socket|provider)\\.");
     private static final Pattern COUNTED = Pattern.compile(
             "(eventStreamUnsubscriber|StreamSupervisor|" + "akkaprotocolmanager[^/]*|remoteactorref)-?[0-9]+");
     private static final ClassValue<Long> HASHES = new ClassValue<>() {

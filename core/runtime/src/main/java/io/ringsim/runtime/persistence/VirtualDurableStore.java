@@ -5,7 +5,6 @@ import akka.cluster.ddata.DurableStore;
 import akka.cluster.ddata.DurableStore.DurableDataEnvelope;
 import com.typesafe.config.Config;
 import java.util.LinkedHashMap;
-import java.util.Map;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**

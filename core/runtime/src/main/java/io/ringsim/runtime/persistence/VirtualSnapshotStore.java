@@ -36,19 +36,26 @@ final class VirtualSnapshotStore extends SnapshotStore {
                 client.serializeSnapshot(state),
                 client.serializeMetadata(key.metadata()));
         return client.update(
-                key.persistenceId(), Failure.SNAPSHOT_WRITE, () -> client.database().saveSnapshot(key.persistenceId(), snapshot));
+                key.persistenceId(),
+                Failure.SNAPSHOT_WRITE,
+                () -> client.database().saveSnapshot(key.persistenceId(), snapshot));
     }
 
     @Override
     public Future<Void> doDeleteAsync(SnapshotMetadata key) {
-        return client.update(key.persistenceId(), Failure.DELETION, () -> client.database()
-                .deleteSnapshots(key.persistenceId(), snapshot -> snapshot.sequenceNr() == key.sequenceNr()));
+        return client.update(
+                key.persistenceId(),
+                Failure.DELETION,
+                () -> client.database()
+                        .deleteSnapshots(key.persistenceId(), snapshot -> snapshot.sequenceNr() == key.sequenceNr()));
     }
 
     @Override
     public Future<Void> doDeleteAsync(String id, SnapshotSelectionCriteria criteria) {
-        return client.update(id, Failure.DELETION, () -> client.database()
-                .deleteSnapshots(id, snapshot -> matches(criteria, snapshot)));
+        return client.update(
+                id,
+                Failure.DELETION,
+                () -> client.database().deleteSnapshots(id, snapshot -> matches(criteria, snapshot)));
     }
 
     private SelectedSnapshot deserialize(String id, Snapshot snapshot) {

@@ -67,8 +67,7 @@ public final class VirtualSocketChannel extends SocketChannel implements Virtual
     @Override
     public SocketChannel bind(@Nullable SocketAddress address) {
         if (address instanceof InetSocketAddress wanted) {
-            local = Transport.address(
-                    host(), wanted.getPort() == 0 ? network.ephemeralPort(host()) : wanted.getPort());
+            local = Transport.address(host(), wanted.getPort() == 0 ? network.ephemeralPort(host()) : wanted.getPort());
         }
         return this;
     }

@@ -1,10 +1,5 @@
 package io.ringsim.cli.host;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.ringsim.cli.plan.PlanFormCommand;
-import io.ringsim.cli.terminal.ExitCode;
-import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.HostAdminClient;
 import io.ringsim.cli.terminal.OutputOptions;
 import io.ringsim.cli.terminal.Shell;
@@ -18,17 +13,12 @@ import io.ringsim.server.AdminParameters;
 import io.ringsim.server.LoopbackAdmin;
 import io.ringsim.server.TestOperation;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.HttpURLConnection;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,7 +26,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
@@ -96,32 +85,9 @@ import picocli.CommandLine.Spec;
 public final class AdminCommand implements Callable<Integer> {
     private static final Pattern LOOPBACK = Pattern.compile("(?:127\\.0\\.0\\.1|localhost):(\\d{1,5})");
 
-    /** A query parameter that is no field of a {@link RequestForm}, and the help for its option. */
-    private record Parameter(String name, String label, String description) {}
-
-    private static final List<Parameter> PARAMETERS = List.of(
-            new Parameter("advance", "TIME", "For clock: moves the clock forward, for example by 30d."),
-            new Parameter(
-                    "directory",
-                    "DIR",
-                    "For load-snapshot: a directory on the host with copies of snapshots (default: the nodes' own snapshots). A relative path starts from the working directory of the host."),
-            new Parameter("latency", "TIME", "For delay and add-rule: the added latency, such as 200ms."),
-            new Parameter(
-                    "effect",
-                    "EFFECT",
-                    "For add-rule: timeout, timeout-after-applying, unavailable, overloaded or delay."),
-            new Parameter(
-                    "statements",
-                    "SELECTOR",
-                    "For add-rule and requests: an operation, a table or both, such as 'INSERT INTO shop.orders'."),
-            new Parameter("times", "N", "For add-rule: the number of requests to affect (default: all)."));
-
+    /** The operations that apply to the whole host if no node is given. */
     private static final List<String> HOST_OPERATIONS = List.of(
             "init", "leave", "drain", "stop", "cancel", "snapshot", "snapshots", "clear-snapshot", "load-snapshot");
-
-    private static final int FIRST_ERROR_STATUS = 400;
-
-    private final ObjectMapper mapper = new ObjectMapper();
 
     /** The names of all operations, for shell completion. */
     static final class Operations implements Iterable<String> {
@@ -149,13 +115,13 @@ public final class AdminCommand implements Callable<Integer> {
             arity = "0..1",
             paramLabel = "NODE",
             description = "The same as --node, or the dead node to remove or assassinate.")
-    private String dead = "";
+    private String nodeArgument = "";
 
     @Option(names = "--live", required = true, paramLabel = "HOST:PORT", description = "The admin address of the host.")
-    private String live = "";
+    private String hostAddress = "";
 
     @Option(names = "--node", paramLabel = "NODE", description = "The local node of the host to run the operation on.")
-    private String node = "";
+    private String nodeOption = "";
 
     @Option(
             names = "--force",
@@ -183,147 +149,66 @@ public final class AdminCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         HostAdminClient.requireTextOrJson(output.format());
-        var response = trust.client(live).operate(operation, query(), token());
-        int status = response.statusCode();
-        boolean isError = status >= FIRST_ERROR_STATUS;
-        var lastLine = "";
-        for (Iterator<String> lines = response.body().iterator(); lines.hasNext(); ) {
-            lastLine = lines.next();
-            if (!isError) {
-                printProgress(parse(lastLine));
-            }
-        }
-        return isError ? reportError(status, lastLine) : reportOutcome(lastLine);
+        var response = trust.client(hostAddress).operate(operation, buildQuery(), readToken());
+        return new AdminResponsePrinter(shell, output.format(), hostAddress, operation).print(response);
     }
 
-    private void printProgress(JsonNode event) {
-        if (event.hasNonNull("step")) {
-            shell.printErr(
-                    event.path("node").asText() + ": " + event.path("step").asText());
-        }
-    }
-
-    /** Prints the host's error message, and returns the exit code. */
-    private int reportError(int status, String message) {
-        shell.printErr(live + ": " + message);
-        boolean isBadInput = status == HttpURLConnection.HTTP_BAD_REQUEST || status == HttpURLConnection.HTTP_NOT_FOUND;
-        return isBadInput ? ExitCode.BAD_INPUT : ExitCode.FAILED;
-    }
-
-    /** Prints the outcome in the last line of the response, and returns the exit code. */
-    private int reportOutcome(String lastLine) {
-        var result = parse(lastLine);
-        var outcome = result.path("outcome").asText("ended without an outcome");
-        var reason = result.path("reason").asText();
-        var summary = operation + " " + outcome + (reason.isEmpty() ? "" : ": " + reason);
-        boolean isCompleted = outcome.equals("completed");
-        var text = result.has("outcome") ? AdminResults.text(result) : "";
-        if (output.format() == Format.JSON) {
-            shell.out().println(lastLine);
-        } else {
-            shell.out().print(isCompleted && text.isEmpty() ? summary + "\n" : text);
-        }
-        if (!isCompleted) {
-            shell.printErr(summary);
-        }
-        return isCompleted ? ExitCode.OK : ExitCode.FAILED;
-    }
-
-    /** Adds an option for each distinct field of the {@link RequestForms}, and for each other parameter. */
-    public static void addFields(CommandSpec spec) {
-        for (var parameter : PARAMETERS) {
-            spec.addOption(OptionSpec.builder("--" + parameter.name())
-                    .type(String.class)
-                    .paramLabel(parameter.label())
-                    .description(parameter.description())
-                    .build());
-        }
-        for (var form : RequestForms.ALL) {
-            for (var field : form.fields()) {
-                if (spec.findOption(field.option()) == null) {
-                    spec.addOption(PlanFormCommand.option(field)
-                            .description(describe(field.name()))
-                            .build());
-                }
-            }
-        }
-    }
-
-    /** Returns the help for a field, with each of its meanings and the operations that share it. */
-    private static String describe(String name) {
-        var operations = new LinkedHashMap<String, String>();
-        RequestForms.ALL.forEach(form -> form.fields().stream()
-                .filter(field -> field.name().equals(name))
-                .forEach(field -> operations.merge(field.description(), form.name(), (a, b) -> a + ", " + b)));
-        var help = new StringJoiner(" ");
-        operations.forEach((description, names) -> help.add("For " + names + ": " + description + "."));
-        return help.toString();
-    }
-
-    private String query() {
-        var parameters = AdminParameters.byOperation();
-        var accepted = parameters.get(operation);
-        if (accepted == null) {
+    private String buildQuery() {
+        var parametersByOperation = AdminParameters.byOperation();
+        Set<String> acceptedParameters = parametersByOperation.get(operation);
+        if (acceptedParameters == null) {
             throw BadInputException.in(
-                    "OPERATION", "unknown operation " + operation, Suggestion.remedy(operation, parameters.keySet()));
+                    "OPERATION",
+                    "unknown operation " + operation,
+                    Suggestion.remedy(operation, parametersByOperation.keySet()));
         }
         checkNodeArguments();
-        var query = new StringJoiner("&", "?", "");
-        for (var name :
-                parameters.values().stream().flatMap(Set::stream).distinct().toList()) {
-            Object optionValue = spec.commandLine().getParseResult().matchedOptionValue(option(name), null);
-            var value = name.equals("node") && !dead.isEmpty() ? dead : optionValue;
-            if (value == null) {
-                continue;
-            }
-            if (!accepted.contains(name)) {
-                var options = accepted.stream().map(AdminCommand::option).toList();
-                throw BadInputException.in(
-                        option(name), operation + " does not have this option", AdminParameters.remedy(options));
-            }
-            query.add(name + "=" + HostAdminClient.encoded(value.toString()));
-        }
-        return query.toString();
+        return AdminParameterOptions.toQuery(
+                spec.commandLine().getParseResult(), operation, acceptedParameters, nodeArgument);
     }
 
     private void checkNodeArguments() {
-        if (!dead.isEmpty() && !node.isEmpty()) {
-            throw BadInputException.in("--node", "the node " + dead + " is already given", "specify only one of them");
+        if (!nodeArgument.isEmpty() && !nodeOption.isEmpty()) {
+            throw BadInputException.in(
+                    "--node", "the node " + nodeArgument + " is already given", "specify only one of them");
+        }
+        boolean hasNode = !nodeArgument.isEmpty() || !nodeOption.isEmpty();
+        if (hasNode || !requiresNode()) {
+            return;
         }
 
+        boolean targetsDeadNode = RequestForms.named(operation)
+                .filter(RequestForm::isRunByAnotherNode)
+                .isPresent();
+        if (targetsDeadNode) {
+            throw BadInputException.in(
+                    "NODE", "no node was given", "specify the dead node to " + operation + ", for example host2-1");
+        }
+        throw BadInputException.in("--node", "no node was given", "specify the node to " + operation);
+    }
+
+    private boolean requiresNode() {
         boolean isHostWide = HOST_OPERATIONS.contains(operation) || (operation.equals("remove") && force);
         // Whether a test operation needs a node depends on the kind of host, so the host checks it.
-        if (dead.isEmpty()
-                && node.isEmpty()
-                && !isHostWide
-                && TestOperation.named(operation).isEmpty()) {
-            throw RequestForms.named(operation)
-                            .filter(RequestForm::isRunByAnotherNode)
-                            .isPresent()
-                    ? BadInputException.in(
-                            "NODE",
-                            "no node was given",
-                            "specify the dead node to " + operation + ", for example host2-1")
-                    : BadInputException.in("--node", "no node was given", "specify the node to " + operation);
-        }
+        return !isHostWide && TestOperation.named(operation).isEmpty();
     }
 
-    private static String option(String parameter) {
-        return "--" + parameter.replace('_', '-');
-    }
-
+    /** Returns the token file that a local {@code ringsim up} has generated for the admin address. */
     private Path generatedTokenFile() {
-        return Optional.of(LOOPBACK.matcher(live))
-                .filter(Matcher::matches)
-                .map(address -> LoopbackAdmin.generatedTokenFile(Integer.parseInt(address.group(1))))
-                .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
-                .orElseThrow(() -> BadInputException.in(
-                        "--live",
-                        "no ringsim up with a generated token has the admin address " + live,
-                        "check the address; for a deployed host, or if up has --token-file, specify --token-file"));
+        Matcher address = LOOPBACK.matcher(hostAddress);
+        if (address.matches()) {
+            Path file = LoopbackAdmin.generatedTokenFile(Integer.parseInt(address.group(1)));
+            if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+                return file;
+            }
+        }
+        throw BadInputException.in(
+                "--live",
+                "no ringsim up with a generated token has the admin address " + hostAddress,
+                "check the address; for a deployed host, or if up has --token-file, specify --token-file");
     }
 
-    private String token() {
+    private String readToken() {
         var file = tokenFile == null ? generatedTokenFile() : tokenFile;
         try {
             return Source.text(file, Source.MAX_SETTINGS_BYTES).strip();
@@ -333,15 +218,6 @@ public final class AdminCommand implements Callable<Integer> {
                     file + " cannot be read",
                     "specify the file that contains the host's admin token",
                     unreadable);
-        }
-    }
-
-    /** Parses one line of the response. */
-    private JsonNode parse(String line) {
-        try {
-            return mapper.readTree(line);
-        } catch (IOException malformed) {
-            throw new UncheckedIOException(new IOException("the host's response is truncated: " + line, malformed));
         }
     }
 }

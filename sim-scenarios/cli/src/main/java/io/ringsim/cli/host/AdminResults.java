@@ -22,7 +22,8 @@ final class AdminResults {
     }
 
     private static String text(String name, JsonNode result) {
-        if (result.isEmpty()) { // a single value, or an empty list
+        // Jackson reports a scalar as empty, like a list without elements.
+        if (result.isEmpty()) {
             return name + ": " + result.asText() + (result.isArray() ? "none\n" : "\n");
         }
         var table = DataTable.of(result.valueStream().toList());

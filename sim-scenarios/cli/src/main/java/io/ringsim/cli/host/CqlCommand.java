@@ -40,8 +40,8 @@ import picocli.CommandLine.Parameters;
             "  ringsim cql --simulated bootstrap"
         })
 public final class CqlCommand implements Callable<Integer> {
-    private static final int PORT = 9042;
-    private static final String LOG = "ringsim.log";
+    private static final int DEFAULT_PORT = 9042;
+    private static final String LOG_PROPERTY = "ringsim.log";
 
     private final Shell shell;
 
@@ -74,7 +74,7 @@ public final class CqlCommand implements Callable<Integer> {
             names = "--trust",
             paramLabel = "FILE",
             description = "Connects with TLS and trusts the certificates in this PEM file.")
-    private @Nullable Path trusted;
+    private @Nullable Path trustFile;
 
     @Option(
             names = "--simulated",
@@ -82,7 +82,7 @@ public final class CqlCommand implements Callable<Integer> {
             description =
                     "Connects to the simulated ring of a scenario (a file, or a name from suite list). HELP lists the faults that you can"
                             + " inject.")
-    private @Nullable String simulated;
+    private @Nullable String scenarioName;
 
     CqlCommand(Shell shell) {
         this.shell = shell;
@@ -90,7 +90,7 @@ public final class CqlCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (var target = target()) {
+        try (var target = connect()) {
             var console = new Console(target, shell.out(), shell.err());
             if (statements != null) {
                 console.processScript(statements);
@@ -109,13 +109,13 @@ public final class CqlCommand implements Callable<Integer> {
         }
     }
 
-    private Target target() throws Target.CommandException {
-        if (simulated != null) {
-            if (System.getProperty(LOG) == null) {
-                System.setProperty(LOG, "OFF"); // the nodes would only log the faults that the user injected
+    private Target connect() throws Target.CommandException {
+        if (scenarioName != null) {
+            if (System.getProperty(LOG_PROPERTY) == null) {
+                System.setProperty(LOG_PROPERTY, "OFF"); // the nodes would only log the faults that the user injected
             }
             var problems = new Problems();
-            var scenario = ScenarioFiles.read(simulated, List.of(), problems, shell);
+            var scenario = ScenarioFiles.read(scenarioName, List.of(), problems, shell);
             shell.warn(problems.warnings());
             return SimulatedTarget.of(scenario, scenario.seed());
         }
@@ -130,7 +130,7 @@ public final class CqlCommand implements Callable<Integer> {
 
     private Optional<SSLContext> tls() {
         try {
-            return trusted == null ? Optional.empty() : Optional.of(Tls.trusting(trusted));
+            return trustFile == null ? Optional.empty() : Optional.of(Tls.trusting(trustFile));
         } catch (IOException unreadable) {
             throw BadInputException.in(
                     "--trust",
@@ -144,7 +144,7 @@ public final class CqlCommand implements Callable<Integer> {
         int colon = node.lastIndexOf(':');
         try {
             return colon < 0
-                    ? new InetSocketAddress(node, PORT)
+                    ? new InetSocketAddress(node, DEFAULT_PORT)
                     : new InetSocketAddress(node.substring(0, colon), Integer.parseInt(node.substring(colon + 1)));
         } catch (IllegalArgumentException noPort) {
             throw BadInputException.in(

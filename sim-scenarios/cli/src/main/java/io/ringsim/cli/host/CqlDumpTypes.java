@@ -37,7 +37,7 @@ import java.util.stream.IntStream;
  */
 final class CqlDumpTypes implements DumpTypes {
     private final CqlTable table;
-    private final DumpTypes untyped;
+    private final DumpTypes hexTypes;
     private final List<CqlType> keyTypes;
     private final List<Column> clustering;
     private final Map<String, CqlType> droppedTypes = new TreeMap<>();
@@ -46,7 +46,7 @@ final class CqlDumpTypes implements DumpTypes {
     CqlDumpTypes(SchemaCatalog catalog, TableDefinition definition, Consumer<String> warnings) {
         var id = definition.metadata().id();
         this.table = catalog.table(id).orElseThrow();
-        this.untyped = DumpTypes.ofComparators(definition.metadata());
+        this.hexTypes = DumpTypes.ofComparators(definition.metadata());
         this.keyTypes = table.partitionKey().stream().map(Column::type).toList();
         this.clustering = table.clustering();
         this.warnings = warnings;
@@ -55,7 +55,7 @@ final class CqlDumpTypes implements DumpTypes {
                 droppedTypes.put(
                         dropped.name(), catalog.types(id.keyspace()).of(CqlStatementParser.parseType(dropped.type())));
             } catch (CqlError unknownType) {
-                // Its user-defined type was dropped too. A cell of the column causes a warning.
+                // The column's user-defined type was dropped too. typeOf warns if the column still has cells.
             }
         }
     }
@@ -65,7 +65,7 @@ final class CqlDumpTypes implements DumpTypes {
         var parts = keyTypes.size() == 1 ? List.of(key) : split(key);
         if (parts.size() != keyTypes.size()) {
             warnings.accept("a partition key does not have the components of " + table + ", and is printed as hex");
-            return untyped.key(key);
+            return hexTypes.key(key);
         }
         return IntStream.range(0, parts.size())
                 .mapToObj(i -> print(keyTypes.get(i), parts.get(i)).text())
@@ -102,23 +102,26 @@ final class CqlDumpTypes implements DumpTypes {
 
     /** Splits a composite key, which is a JSON array of strings or has the form of {@link DumpTypes#joined}. */
     private static List<String> components(String text) {
-        var parts = read(new ListType(SimpleType.TEXT, true), text)
+        var parts = tryParse(new ListType(SimpleType.TEXT, true), text)
                 .map(array -> Elements.ofCollection(array, 1))
-                .orElseGet(() -> {
-                    var texts = new CompositeType(Collections.nCopies(text.length() + 1, SimpleType.TEXT.order()));
-                    return CompositeType.split(texts.parse(text));
-                });
+                .orElseGet(() -> splitJoined(text));
         return parts.stream().map(Bytes::toUtf8).toList();
     }
 
+    private static List<Bytes> splitJoined(String text) {
+        int maxComponents = text.length() + 1;
+        var textComposite = new CompositeType(Collections.nCopies(maxComponents, SimpleType.TEXT.order()));
+        return CompositeType.split(textComposite.parse(text));
+    }
+
     private static Bytes parse(CqlType type, String text) {
-        return read(type, text)
+        return tryParse(type, text)
                 .orElseThrow(() -> new MalformedTextException(
                         "'" + text + "' is not a key value of type " + type, "use a key as ringsim dump -e prints it"));
     }
 
     /** Parses a printed value. Returns empty if the text is no value of the type. */
-    private static Optional<Bytes> read(CqlType type, String text) {
+    private static Optional<Bytes> tryParse(CqlType type, String text) {
         try {
             return type instanceof SimpleType simple
                     ? Optional.of(ValueText.parse(simple, text))
@@ -166,17 +169,20 @@ final class CqlDumpTypes implements DumpTypes {
     public String path(Cell cell) {
         var type = typeOf(cell).orElse(SimpleType.BLOB);
         if (type instanceof UserType user) {
-            return field(user, cell).map(UserType.Field::name).orElseGet(() -> untyped.path(cell));
+            return field(user, cell).map(UserType.Field::name).orElseGet(() -> hexTypes.path(cell));
         }
-        CqlType pathType = SimpleType.BLOB;
-        if (type instanceof ListType) {
-            pathType = SimpleType.TIMEUUID;
-        } else if (type instanceof SetType || type instanceof MapType) {
-            pathType = type.parts().get(0);
-        } else if (type == SimpleType.COUNTER) {
-            pathType = SimpleType.TEXT; // the node and generation that own the shard
+        return print(pathType(type), cell.element()).text();
+    }
+
+    private static CqlType pathType(CqlType columnType) {
+        if (columnType instanceof ListType) {
+            return SimpleType.TIMEUUID;
         }
-        return print(pathType, cell.element()).text();
+        if (columnType instanceof SetType || columnType instanceof MapType) {
+            return columnType.parts().get(0);
+        }
+        // The path of a counter cell names the node and generation that own the shard.
+        return columnType == SimpleType.COUNTER ? SimpleType.TEXT : SimpleType.BLOB;
     }
 
     private Optional<UserType.Field> field(UserType type, Cell cell) {

@@ -119,16 +119,8 @@ public final class DumpCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try {
-            if (schema.isPresent() && layoutOptions.verify) {
-                throw BadInputException.in("--schema", "the option does not apply to --verify", "remove it");
-            }
-            if (schema.isPresent() && !SavedSchema.isNode(schema.get())) {
-                throw BadInputException.in(
-                        "--schema",
-                        schema.get() + " has no file " + NodeRecordFile.NAME,
-                        "specify the directory of a node");
-            }
-            var selection = find(Path.of(path).toAbsolutePath().normalize());
+            schema.ifPresent(this::checkSchemaOption);
+            var selection = select(Path.of(path).toAbsolutePath().normalize());
             return layoutOptions.verify ? verify(selection) : print(selection);
         } catch (CorruptFileException corrupt) {
             return reportCorruption(corrupt);
@@ -142,30 +134,47 @@ public final class DumpCommand implements Callable<Integer> {
         }
     }
 
+    private void checkSchemaOption(Path nodeDirectory) {
+        if (layoutOptions.verify) {
+            throw BadInputException.in("--schema", "the option does not apply to --verify", "remove it");
+        }
+        if (!SavedSchema.isNode(nodeDirectory)) {
+            throw BadInputException.in(
+                    "--schema",
+                    nodeDirectory + " has no file " + NodeRecordFile.NAME,
+                    "specify the directory of a node");
+        }
+    }
+
     private int reportCorruption(CorruptFileException corrupt) {
         shell.out().flush();
         shell.printErr("ringsim dump: " + IndexDirectories.describe(corrupt));
         return ExitCode.BAD_INPUT;
     }
 
-    private Selection find(Path wanted) throws IOException {
-        boolean isDirectory = Files.isDirectory(wanted);
-        if (!isDirectory && !Files.isRegularFile(wanted)) {
+    private Selection select(Path target) throws IOException {
+        boolean isDirectory = Files.isDirectory(target);
+        if (!isDirectory && !Files.isRegularFile(target)) {
             throw BadInputException.in(path, "no such file or directory", "specify a Data.db file or a directory");
         }
-        DataFormat.checkEnclosing(wanted);
-        var directory = isDirectory ? wanted : wanted.getParent();
+        DataFormat.checkEnclosing(target);
+        var directory = isDirectory ? target : target.getParent();
         if (directory == null || directory.getParent() == null) {
             throw BadInputException.in(path, "the directory contains no SSTables", "specify the directory of a table");
         }
         var disk = RealDisk.at(directory.getParent());
         var name = String.valueOf(directory.getFileName());
-        if (!isDirectory) {
-            var id = SSTableId.ofData(String.valueOf(wanted.getFileName()))
-                    .orElseThrow(() -> BadInputException.in(
-                            path, "not a RingSim Data.db file", "specify a file such as rs-1-big-Data.db"));
-            return new Selection(disk, name, List.of(id), List.of());
+        if (isDirectory) {
+            return selectDirectory(disk, name);
         }
+
+        var id = SSTableId.ofData(String.valueOf(target.getFileName()))
+                .orElseThrow(() -> BadInputException.in(
+                        path, "not a RingSim Data.db file", "specify a file such as rs-1-big-Data.db"));
+        return new Selection(disk, name, List.of(id), List.of());
+    }
+
+    private Selection selectDirectory(RealDisk disk, String name) throws IOException {
         var ids = SSTableFiles.list(disk, name);
         var indexes = new ArrayList<Selection>();
         if (layoutOptions.verify) {
@@ -218,19 +227,15 @@ public final class DumpCommand implements Callable<Integer> {
             for (var id : selection.ids()) {
                 readers.add(SSTableReader.openUnknown(selection.disk(), selection.directory(), id));
             }
-            var warned = new TreeSet<String>();
-            var node = schema.isPresent()
-                    ? schema
-                    : SavedSchema.nodeAbove(Path.of(path).toRealPath());
-            var saved = new SavedSchema(node, warning -> {
-                if (warned.add(warning)) {
-                    shell.printErr("ringsim dump: " + warning);
-                }
-            });
+            SavedSchema savedSchema = findSchema();
             var sources = readers.stream()
-                    .map(reader -> new SSTableDump.Source(reader, saved.typesOf(reader, selection.directory())))
+                    .map(reader -> new SSTableDump.Source(reader, savedSchema.typesOf(reader, selection.directory())))
                     .toList();
-            keys.forEach(key -> sources.forEach(source -> Arguments.read("KEY", key, source::key)));
+            // Rejects an invalid key before any output is printed.
+            for (String key : keys) {
+                sources.forEach(source -> Arguments.read("KEY", key, source::key));
+            }
+
             SSTableDump.print(
                     sources,
                     new SSTableDump.Options(layoutOptions.layout(), rawTimes, nowSeconds(), keys),
@@ -239,6 +244,20 @@ public final class DumpCommand implements Callable<Integer> {
         } finally {
             readers.forEach(SSTableReader::release);
         }
+    }
+
+    /** Returns the schema of the node that owns the SSTables. Each distinct warning about it is printed once. */
+    private SavedSchema findSchema() throws IOException {
+        Optional<Path> nodeDirectory = schema.isPresent()
+                ? schema
+                : SavedSchema.nodeAbove(Path.of(path).toRealPath());
+        var printedWarnings = new TreeSet<String>();
+        return new SavedSchema(nodeDirectory, warning -> {
+            boolean isNew = printedWarnings.add(warning);
+            if (isNew) {
+                shell.printErr("ringsim dump: " + warning);
+            }
+        });
     }
 
     @RealWorld("TTL expiry depends on the current time")

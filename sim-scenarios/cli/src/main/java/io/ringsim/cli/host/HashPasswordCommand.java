@@ -28,8 +28,9 @@ public final class HashPasswordCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var password = password();
-        if (password.isEmpty() || password.lines().count() > 1 || !PasswordHashes.isWithinMaxLength(password)) {
+        String password = readPassword();
+        boolean isSingleLine = password.lines().count() == 1;
+        if (!isSingleLine || !PasswordHashes.isWithinMaxLength(password)) {
             throw BadInputException.in(
                     "the password",
                     "is empty, too long, or has several lines",
@@ -40,7 +41,7 @@ public final class HashPasswordCommand implements Callable<Integer> {
     }
 
     @SuppressWarnings("SystemConsoleNull") // before Java 22, there is no console if standard input is a pipe
-    private String password() {
+    private String readPassword() {
         var fromEnvironment = System.getenv("RINGSIM_PASSWORD");
         if (fromEnvironment != null) {
             return fromEnvironment;

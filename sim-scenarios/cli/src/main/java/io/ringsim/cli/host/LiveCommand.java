@@ -17,9 +17,10 @@ import picocli.CommandLine.Parameters;
 
 /** The base class of the commands that query a running host or a stored run, and print the result in nodetool's format. */
 public abstract class LiveCommand implements Callable<Integer> {
-    private static final String LIVE = "The admin address of the host (ringsim.host.admin).";
-    private static final String REPLAY = "With RUN, the command replays the run, and shows one node's view after all"
-            + " events up to the given time.";
+    private static final String LIVE_HELP = "The admin address of the host (ringsim.host.admin).";
+    private static final String REPLAY_HELP =
+            "With RUN, the command replays the run, and shows one node's view after all"
+                    + " events up to the given time.";
 
     private final Shell shell;
     private final StatusPage page;
@@ -37,7 +38,7 @@ public abstract class LiveCommand implements Callable<Integer> {
                     + " the node with the most sessions).")
     private @Nullable String node;
 
-    @Option(names = "--live", paramLabel = "HOST:PORT", description = LIVE)
+    @Option(names = "--live", paramLabel = "HOST:PORT", description = LIVE_HELP)
     private @Nullable String live;
 
     @Mixin
@@ -53,25 +54,32 @@ public abstract class LiveCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (live == null) {
-            if (run == null) {
-                throw BadInputException.in(
-                        page.name().toLowerCase(Locale.ROOT),
-                        "no run or host was given",
-                        "specify a run folder such as out/latest, or --live HOST:PORT");
-            }
-            trust.checkAbsent();
-            return StoredRunStatus.show(
-                    shell, page, run, Optional.ofNullable(at), Optional.ofNullable(node), output.format());
-        } else if (run != null) {
+        return live == null ? showStoredRun() : showHost(live);
+    }
+
+    private int showStoredRun() {
+        if (run == null) {
+            throw BadInputException.in(
+                    page.name().toLowerCase(Locale.ROOT),
+                    "no run or host was given",
+                    "specify a run folder such as out/latest, or --live HOST:PORT");
+        }
+        trust.checkAbsent();
+        return StoredRunStatus.show(
+                shell, page, run, Optional.ofNullable(at), Optional.ofNullable(node), output.format());
+    }
+
+    private int showHost(String address) {
+        if (run != null) {
             throw BadInputException.in("--live", "cannot be combined with the run " + run, "specify one of them");
-        } else if (at != null || node != null) {
+        }
+        if (at != null || node != null) {
             throw BadInputException.in(
                     at != null ? "--at" : "--node",
                     "this option applies only to a stored run",
                     "omit it, or specify a run folder instead of --live");
         }
-        return trust.client(live).show(page.name().toLowerCase(Locale.ROOT), output.format(), shell);
+        return trust.client(address).show(page.name().toLowerCase(Locale.ROOT), output.format(), shell);
     }
 
     @Command(
@@ -81,7 +89,7 @@ public abstract class LiveCommand implements Callable<Integer> {
                 "",
                 "The text has the format of nodetool status. Address is the node's name, because the nodes of a host share an address. Owns is the node's share of the tokens, without replicas. ringsim plan and ringsim import read this text; give them --replication.",
                 "",
-                REPLAY,
+                REPLAY_HELP,
                 "",
                 "Examples:",
                 "  ringsim status --live 127.0.0.1:7180",
@@ -99,7 +107,7 @@ public abstract class LiveCommand implements Callable<Integer> {
                     + " stored run.",
             footer = {
                 "",
-                REPLAY,
+                REPLAY_HELP,
                 "",
                 "Examples:",
                 "  ringsim netstats --live 127.0.0.1:7180",
@@ -117,7 +125,7 @@ public abstract class LiveCommand implements Callable<Integer> {
                     "Shows the gossip state of all nodes as seen by a running host, or by a node of a stored run.",
             footer = {
                 "",
-                REPLAY + " Under the Cassandra profiles, each application state is printed as NAME:VERSION:VALUE.",
+                REPLAY_HELP + " Under the Cassandra profiles, each application state is printed as NAME:VERSION:VALUE.",
                 "",
                 "Examples:",
                 "  ringsim gossipinfo --live 127.0.0.1:7180",
@@ -137,7 +145,7 @@ public abstract class LiveCommand implements Callable<Integer> {
     public static final class Info implements Callable<Integer> {
         private final Shell shell;
 
-        @Option(names = "--live", required = true, paramLabel = "HOST:PORT", description = LIVE)
+        @Option(names = "--live", required = true, paramLabel = "HOST:PORT", description = LIVE_HELP)
         private String live = "";
 
         @Mixin

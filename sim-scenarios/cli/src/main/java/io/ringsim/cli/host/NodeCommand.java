@@ -47,8 +47,9 @@ import picocli.CommandLine.Option;
             "  ringsim node --worker 127.0.0.1:25600 --secret-file secret --jobs 8"
         })
 public final class NodeCommand implements Callable<Integer> {
-    private static final String LOG = "ringsim.log";
+    private static final String LOG_PROPERTY = "ringsim.log";
     private static final String DNS_TTL = "networkaddress.cache.ttl";
+    private static final Path NONE = Path.of("");
 
     /**
      * The shutdown timeout. It is longer than the time that a host waits for its nodes and its actor system to stop.
@@ -83,13 +84,13 @@ public final class NodeCommand implements Callable<Integer> {
                 required = true,
                 paramLabel = "HOST:PORT",
                 description = "Runs seeds for the sweep that listens at this address.")
-        private String sweep = "";
+        private String sweepAddress = "";
 
         @Option(
                 names = "--listen",
                 paramLabel = "HOST:PORT",
                 description = "The worker's own address (default: a free port).")
-        private String self = "";
+        private String listenAddress = "";
 
         @Option(names = "--secret-file", paramLabel = "FILE", description = SweepWorkers.SECRET_FILE)
         private String secretFile = "";
@@ -100,8 +101,6 @@ public final class NodeCommand implements Callable<Integer> {
                 description = "The number of seeds that the worker runs in parallel (default: one per core).")
         private int jobs = Runtime.getRuntime().availableProcessors();
     }
-
-    private static final Path NONE = Path.of("");
 
     @ArgGroup(multiplicity = "1")
     private Configuration configuration = new Configuration();
@@ -117,25 +116,58 @@ public final class NodeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return configuration.worker.sweep.isEmpty() ? host() : runWorker(configuration.worker);
+        return configuration.worker.sweepAddress.isEmpty() ? runHost() : runWorker(configuration.worker);
     }
 
     private int runWorker(Worker worker) {
         if (check) {
             throw BadInputException.in("--check", "a worker has no configuration", "omit the option");
         }
-        System.getProperties().putIfAbsent(LOG, "OFF"); // simulated nodes would log the faults of every seed
-        SweepWorkers.work(shell, worker.sweep, worker.self, worker.secretFile, worker.jobs);
+        System.getProperties().putIfAbsent(LOG_PROPERTY, "OFF"); // simulated nodes would log the faults of every seed
+        SweepWorkers.work(shell, worker.sweepAddress, worker.listenAddress, worker.secretFile, worker.jobs);
         return ExitCode.OK;
     }
 
     @RealWorld("measures how long the configuration takes to read")
-    private int host() {
-        if (System.getProperty(LOG) == null) {
+    private int runHost() {
+        setJvmDefaults();
+
+        long startNanos = System.nanoTime();
+        Optional<StorageConfHost> storageConfHost = configuration.config.equals(NONE)
+                ? Optional.of(StorageConfHost.of(configuration.storageConf))
+                : Optional.empty();
+        HostConfig config =
+                storageConfHost.map(StorageConfHost::config).orElseGet(() -> HostConfig.read(configuration.config));
+        var readTime = Duration.ofNanos(System.nanoTime() - startNanos);
+        shell.warn(config.warnings());
+
+        try {
+            if (check) {
+                config.directories().check(config.settings().directorySettings());
+                shell.out().print(storageConfHost.map(StorageConfHost::rendered).orElseGet(config::rendered));
+                return ExitCode.OK;
+            }
+
+            // This also initializes logging before several threads use it.
+            LoggerFactory.getLogger(NodeCommand.class)
+                    .info(
+                            "{} read {} ({}); its nodes start when it has joined or founded a ring",
+                            config.name(),
+                            configuration.file(),
+                            Amounts.duration(readTime));
+            return runUntilStopped(config);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed.getMessage(), failed);
+        }
+    }
+
+    /** Sets the JVM properties that a host needs, unless the user has set them. */
+    private static void setJvmDefaults() {
+        if (System.getProperty(LOG_PROPERTY) == null) {
             // Set before the first logger is created: the operator of a long-running process needs its log.
-            System.setProperty(LOG, "WARN");
-            System.setProperty(LOG + ".own", "INFO");
-            System.setProperty(LOG + ".time", "%date{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} ");
+            System.setProperty(LOG_PROPERTY, "WARN");
+            System.setProperty(LOG_PROPERTY + ".own", "INFO");
+            System.setProperty(LOG_PROPERTY + ".time", "%date{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} ");
         }
         // Netty only names its channels after this id. It would search for a MAC address, and warn if the machine has
         // none.
@@ -143,42 +175,22 @@ public final class NodeCommand implements Callable<Integer> {
         if (Security.getProperty(DNS_TTL) == null && System.getProperty("sun.net.inetaddr.ttl") == null) {
             Security.setProperty(DNS_TTL, "5"); // the default of 30s would delay the contact with a seed that has moved
         }
-        long began = System.nanoTime();
-        var legacy = configuration.config.equals(NONE)
-                ? Optional.of(StorageConfHost.of(configuration.storageConf))
-                : Optional.<StorageConfHost>empty();
-        var read = legacy.map(StorageConfHost::config).orElseGet(() -> HostConfig.read(configuration.config));
-        var parsing = Duration.ofNanos(System.nanoTime() - began);
-        shell.warn(read.warnings());
-        if (check) {
-            try {
-                read.directories().check(read.settings().directorySettings());
-            } catch (IOException refused) {
-                throw new UncheckedIOException(refused.getMessage(), refused);
-            }
-            shell.out().print(legacy.map(StorageConfHost::rendered).orElseGet(read::rendered));
-            return ExitCode.OK;
-        }
-        // This also initializes logging before several threads use it.
-        LoggerFactory.getLogger(NodeCommand.class)
-                .info(
-                        "{} read {} ({}); its nodes start when it has joined or founded a ring",
-                        read.name(),
-                        configuration.file(),
-                        Amounts.duration(parsing));
+    }
+
+    /** Runs the host, and restarts it whenever it must rejoin the cluster. Returns the exit code. */
+    private int runUntilStopped(HostConfig config) throws IOException {
         try (var interrupt = Interrupt.watch(SHUTDOWN_TIMEOUT)) {
-            for (boolean isFirst = true; ; isFirst = false) {
-                var reason = run(withoutShutdownHooks(read), interrupt, isFirst);
+            for (boolean isFirstStart = true; ; isFirstStart = false) {
+                var reason = runOnce(withoutShutdownHooks(config), interrupt, isFirstStart);
                 if (reason == HostProcess.TerminationReason.FAILED) {
-                    shell.printErr(read.name() + " has terminated unexpectedly; the cause is in the log above");
+                    shell.printErr(config.name() + " has terminated unexpectedly; the cause is in the log above");
                     return ExitCode.BUG;
-                } else if (reason == HostProcess.TerminationReason.STOPPED || interrupt.isRequested()) {
+                }
+                if (reason == HostProcess.TerminationReason.STOPPED || interrupt.isRequested()) {
                     return ExitCode.OK;
                 }
-                shell.printErr(read.name() + " is restarting to rejoin the cluster");
+                shell.printErr(config.name() + " is restarting to rejoin the cluster");
             }
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed.getMessage(), failed);
         }
     }
 
@@ -216,12 +228,13 @@ public final class NodeCommand implements Callable<Integer> {
         }
     }
 
-    private HostProcess.TerminationReason run(HostConfig read, Interrupt interrupt, boolean isFirst)
+    private HostProcess.TerminationReason runOnce(HostConfig config, Interrupt interrupt, boolean isFirstStart)
             throws IOException {
-        try (var host = isFirst ? HostProcess.start(read, () -> checkPorts(read)) : HostProcess.start(read)) {
+        try (var host =
+                isFirstStart ? HostProcess.start(config, () -> checkPorts(config)) : HostProcess.start(config)) {
             interrupt.onInterrupt(host::stop);
-            shell.printErr(read.name() + " is running; status at "
-                    + (read.admin().tls().isPresent() ? "https://" : "http://")
+            shell.printErr(config.name() + " is running; status at "
+                    + (config.admin().tls().isPresent() ? "https://" : "http://")
                     + host.admin().getHostString() + ":" + host.admin().getPort() + "/status");
             return host.awaitTermination();
         }

@@ -28,10 +28,10 @@ record SavedSchema(Optional<Path> node, Consumer<String> warnings) {
 
     /** Returns the directory with the record of the node that owns the path, which may be in any data directory. */
     static Optional<Path> nodeAbove(Path path) throws IOException {
-        for (var above = path; above != null; above = above.getParent()) {
-            var node = isNode(above)
-                    ? Optional.of(above)
-                    : DataDirectories.firstOf(above).filter(SavedSchema::isNode);
+        for (var ancestor = path; ancestor != null; ancestor = ancestor.getParent()) {
+            var node = isNode(ancestor)
+                    ? Optional.of(ancestor)
+                    : DataDirectories.firstOf(ancestor).filter(SavedSchema::isNode);
             if (node.isPresent()) {
                 return node;
             }
@@ -47,13 +47,13 @@ record SavedSchema(Optional<Path> node, Consumer<String> warnings) {
     DumpTypes typesOf(SSTableReader sstable, String directory) {
         var table = sstable.table();
         if (node.isEmpty()) {
-            return unknown(
+            return fallBackToHex(
                     table,
                     "no directory above the SSTable has a " + NodeRecordFile.NAME
                             + "; use --schema to name the node's directory in its first data directory");
         }
         if (table.id().table().contains(".")) {
-            return unknown(table, "it is the hidden table of a secondary index");
+            return fallBackToHex(table, "it is the hidden table of a secondary index");
         }
         Optional<Schema> schema;
         try {
@@ -62,15 +62,15 @@ record SavedSchema(Optional<Path> node, Consumer<String> warnings) {
                     .metadata()
                     .schema();
         } catch (IOException unreadable) {
-            return unknown(table, "cannot read the schema in " + node.get() + ": " + unreadable.getMessage());
+            return fallBackToHex(table, "cannot read the schema in " + node.get() + ": " + unreadable.getMessage());
         }
         var definition = schema.flatMap(saved -> saved.table(table.id()));
         if (definition.isEmpty()) {
-            return unknown(table, "the schema in " + node.get() + " has no such table");
+            return fallBackToHex(table, "the schema in " + node.get() + " has no such table");
         }
         var saved = definition.get().metadata();
         if (!saved.comparator().equals(table.comparator()) || isOfOtherTable(directory, saved.id())) {
-            return unknown(table, "the schema in " + node.get() + " has another table of that name");
+            return fallBackToHex(table, "the schema in " + node.get() + " has another table of that name");
         }
         // A configured column family has no types other than its comparators.
         return definition.get().columns().isEmpty()
@@ -81,11 +81,13 @@ record SavedSchema(Optional<Path> node, Consumer<String> warnings) {
 
     /** Returns true if the directory's name shows that its table was dropped, and the name used again. */
     private static boolean isOfOtherTable(String directory, TableId current) {
-        var named = TableDirectories.parse(current.keyspace(), SchemaNames.unescaped(directory));
-        return !named.isInitial() && named.table().equals(current.table()) && !named.isSameTable(current);
+        var directoryTable = TableDirectories.parse(current.keyspace(), SchemaNames.unescaped(directory));
+        return !directoryTable.isInitial()
+                && directoryTable.table().equals(current.table())
+                && !directoryTable.isSameTable(current);
     }
 
-    private DumpTypes unknown(TableMetadata table, String reason) {
+    private DumpTypes fallBackToHex(TableMetadata table, String reason) {
         warnings.accept(
                 "the column types of " + table.id() + " are unknown, so keys and values are printed as hex: " + reason);
         return DumpTypes.ofComparators(table);

@@ -23,8 +23,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -50,7 +52,9 @@ import picocli.CommandLine.Parameters;
             "  ringsim serve 127.0.0.1:7180"
         })
 @RealWorld("blocks until the user stops the server")
-public final class ServeCommand implements java.util.concurrent.Callable<Integer> {
+public final class ServeCommand implements Callable<Integer> {
+    private static final Pattern HOST_ADDRESS = Pattern.compile("(https://)?[^/]+:\\d+");
+
     static final String SMALL_RING = """
             ringsim: 1
             name: playground
@@ -102,34 +106,45 @@ public final class ServeCommand implements java.util.concurrent.Callable<Integer
 
     @Override
     public Integer call() {
-        if (name.matches("(https://)?[^/]+:\\d+")) {
+        if (HOST_ADDRESS.matcher(name).matches()) {
             shell.printErr("Open " + trust.client(name).page()
                     + " in a browser. The host serves this page, which is read-only.");
             return ExitCode.OK;
         }
         trust.checkAbsent();
         Ports.requireFree("--port", "127.0.0.1", port);
-        if ((!name.isEmpty() && Files.isDirectory(Path.of(name)))
-                || Path.of(name).endsWith("latest")) {
+
+        if (isRunFolder()) {
             String page = Report.render(RunFolder.read(Path.of(name)), "html");
             serve(() -> page, Optional.empty(), () -> {});
-            return ExitCode.INTERRUPTED;
+        } else {
+            serveSimulation();
         }
+        return ExitCode.INTERRUPTED;
+    }
+
+    private boolean isRunFolder() {
+        var path = Path.of(name);
+        return !name.isEmpty() && (Files.isDirectory(path) || path.endsWith("latest"));
+    }
+
+    private void serveSimulation() {
         var problems = new Problems();
         Scenario scenario = name.isEmpty()
                 ? ScenarioReader.read(Source.of("playground", SMALL_RING), Path.of("."), settings, problems)
                 : ScenarioFiles.read(name, settings, problems, shell);
         shell.warn(problems.warnings());
-        long chosen = seed.orElse(scenario.seed());
-        var run = new LiveRun(scenario, chosen, Math.max(1, speed));
-        serve(
-                run::page,
-                Optional.of(run),
-                () -> run.simulate(
-                        shell.runner().get(),
-                        result -> shell.printErr(scenario.name() + ", seed " + chosen + ": "
-                                + result.outcome().name().toLowerCase(Locale.ROOT) + "; the report is on the page")));
-        return ExitCode.INTERRUPTED;
+
+        long runSeed = seed.orElse(scenario.seed());
+        var run = new LiveRun(scenario, runSeed, Math.max(1, speed));
+        serve(run::page, Optional.of(run), () -> simulate(run, scenario.name() + ", seed " + runSeed));
+    }
+
+    private void simulate(LiveRun run, String title) {
+        run.simulate(
+                shell.runner().get(),
+                result -> shell.printErr(title + ": " + result.outcome().name().toLowerCase(Locale.ROOT)
+                        + "; the report is on the page"));
     }
 
     private void serve(Supplier<String> page, Optional<LiveRun> run, Runnable simulation) {

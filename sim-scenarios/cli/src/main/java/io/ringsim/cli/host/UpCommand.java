@@ -139,14 +139,15 @@ public final class UpCommand implements Callable<Integer> {
             throw BadInputException.in("--format", "up supports only text and json", "use --format json");
         }
         var scripts = schemas.stream().map(Source::read).toList();
-        var admin = admin();
+        var admin = createAdmin();
         if (directory != null) {
             NodeCommand.checkFormat(directory);
         }
         Ports.requireFree("--port", "127.0.0.1", port);
         Ports.requireFree("--admin-port", "127.0.0.1", adminPort());
-        LoggerFactory.getLogger(UpCommand.class)
-                .debug("Starting {} nodes", layout.nodes()); // initializes logging before several threads use it
+
+        // This also initializes logging before several threads use it.
+        LoggerFactory.getLogger(UpCommand.class).debug("Starting {} nodes", layout.nodes());
         try (var interrupt = Interrupt.watch();
                 var ring = EmbeddedRing.start(
                         layout,
@@ -155,28 +156,7 @@ public final class UpCommand implements Callable<Integer> {
                         users == null ? Passwords.NONE : UsersFile.read(users),
                         admin.requests());
                 admin) {
-            var end = new CountDownLatch(1);
-            interrupt.onInterrupt(end::countDown);
-            var unused = ring.whenTerminated().whenComplete((done, failure) -> end.countDown());
-            try {
-                scripts.forEach(script -> ring.runScript(script.name(), script.text(), ""));
-            } catch (IllegalArgumentException rejected) {
-                shell.printErr(String.valueOf(rejected.getMessage()));
-                return ExitCode.BAD_INPUT;
-            }
-            serve(admin, ring);
-            shell.out().println(format == Format.TEXT ? text(ring, admin) : json(ring, admin));
-            shell.out().flush();
-            end.await();
-            if (!interrupt.isRequested()) {
-                shell.printErr("ringsim up: the ring has terminated unexpectedly; the cause is in the log above");
-                return ExitCode.BUG;
-            }
-            if (directory != null && ring.drain() instanceof Operation.Failed failed) {
-                shell.printErr("ringsim up: " + failed.reason());
-                return ExitCode.ENVIRONMENT;
-            }
-            return ExitCode.OK;
+            return runUntilStopped(ring, admin, scripts, interrupt);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return ExitCode.INTERRUPTED;
@@ -187,6 +167,40 @@ public final class UpCommand implements Callable<Integer> {
             shell.printErr("ringsim up: " + describe(failure, directory));
             return ExitCode.ENVIRONMENT;
         }
+    }
+
+    /** Runs the schema scripts, prints the addresses, and blocks until the ring is interrupted or fails. Returns the exit code. */
+    private int runUntilStopped(EmbeddedRing ring, LoopbackAdmin admin, List<Source> scripts, Interrupt interrupt)
+            throws InterruptedException {
+        var stopSignal = new CountDownLatch(1);
+        interrupt.onInterrupt(stopSignal::countDown);
+        var unused = ring.whenTerminated().whenComplete((done, failure) -> stopSignal.countDown());
+
+        try {
+            scripts.forEach(script -> ring.runScript(script.name(), script.text(), ""));
+        } catch (IllegalArgumentException rejected) {
+            shell.printErr(String.valueOf(rejected.getMessage()));
+            return ExitCode.BAD_INPUT;
+        }
+
+        serve(admin, ring);
+        shell.out().println(format == Format.TEXT ? addressesAsText(ring, admin) : addressesAsJson(ring, admin));
+        shell.out().flush();
+
+        stopSignal.await();
+        if (!interrupt.isRequested()) {
+            shell.printErr("ringsim up: the ring has terminated unexpectedly; the cause is in the log above");
+            return ExitCode.BUG;
+        }
+        return directory == null ? ExitCode.OK : drain(ring);
+    }
+
+    private int drain(EmbeddedRing ring) {
+        if (ring.drain() instanceof Operation.Failed failed) {
+            shell.printErr("ringsim up: " + failed.reason());
+            return ExitCode.ENVIRONMENT;
+        }
+        return ExitCode.OK;
     }
 
     private RingLayout layout() {
@@ -225,7 +239,7 @@ public final class UpCommand implements Callable<Integer> {
         return Objects.requireNonNullElse(adminPort, port == CQL_PORT ? ADMIN_PORT : 0);
     }
 
-    private LoopbackAdmin admin() {
+    private LoopbackAdmin createAdmin() {
         try {
             return new LoopbackAdmin(Optional.ofNullable(tokenFile));
         } catch (IOException unusable) {
@@ -252,7 +266,8 @@ public final class UpCommand implements Callable<Integer> {
                     + ": no space left on the disk; free some space, or choose another --directory";
         }
         var message = String.valueOf(failure.getMessage());
-        if (failure instanceof BindException || !message.contains("; ")) {
+        boolean hasRemedy = message.contains("; ");
+        if (failure instanceof BindException || !hasRemedy) {
             return message + "; " + remedy(failure, directory);
         }
         // The storage engine names its files relative to the directory.
@@ -273,7 +288,7 @@ public final class UpCommand implements Callable<Integer> {
         return address.getAddress().getHostAddress() + ":" + address.getPort();
     }
 
-    private String json(EmbeddedRing ring, LoopbackAdmin admin) {
+    private String addressesAsJson(EmbeddedRing ring, LoopbackAdmin admin) {
         record ContactPoint(String host, int port, String datacenter) {}
         record Ready(String schema, List<ContactPoint> contactPoints, String admin, String tokenFile) {}
         var points = ring.contactPoints().stream()
@@ -294,7 +309,7 @@ public final class UpCommand implements Callable<Integer> {
                 .orElseThrow();
     }
 
-    private String text(EmbeddedRing ring, LoopbackAdmin admin) {
+    private String addressesAsText(EmbeddedRing ring, LoopbackAdmin admin) {
         var points = ring.contactPoints();
         var first = points.get(0);
         var headline = points.size() == 1

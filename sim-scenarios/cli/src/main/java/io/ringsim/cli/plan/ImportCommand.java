@@ -46,6 +46,8 @@ import picocli.CommandLine.Parameters;
 public final class ImportCommand implements Callable<Integer> {
     private static final List<String> KINDS =
             List.of("ring", "status", "describering", "cassandra.yaml", "storage-conf");
+    private static final int MIN_DEFAULT_NODES = 3;
+    private static final int MAX_NODES = 100_000;
 
     private final Shell shell;
 
@@ -88,8 +90,8 @@ public final class ImportCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Outputs.requireYaml("--output", output);
-        var document = ScenarioWriter.toTree(scenario());
-        check(document);
+        var document = ScenarioWriter.toTree(importScenario());
+        validate(document);
         String text = YamlText.print(document);
         if (output.isEmpty() || output.equals("-")) {
             shell.out().print(text);
@@ -101,85 +103,99 @@ public final class ImportCommand implements Callable<Integer> {
     }
 
     /** Parses the generated scenario as the other commands do, so that none of them rejects it later. */
-    private void check(Yaml.Mapping document) {
+    private void validate(Yaml.Mapping document) {
         var problems = new Problems();
         Scenario scenario = ScenarioReader.read(document, "the scenario imported from " + file, List.of(), problems);
         shell.warn(problems.warnings());
         ScenarioRing.of(scenario, scenario.seed());
     }
 
-    private Scenario scenario() {
+    private Scenario importScenario() {
         if (!name.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,99}")) {
             throw BadInputException.in(
                     "--name", "'" + name + "' is not a valid folder name", "use letters, digits, '.', '_' and '-'");
         }
-        switch (kind) {
-            case "ring", "describering", "status" -> {
-                return fromNodetool();
-            }
-            case "cassandra.yaml" -> {
-                NodeConfig config = CassandraYaml.read(shell.read(file), Imports.settings());
-                var version = CassandraVersion.of(config);
-                if (ring.profile().isEmpty()) {
-                    shell.printErr("Assumed: " + version.describe() + ".");
-                }
-                if (!config.topology().allocationKeyspace().isEmpty()
-                        || !config.topology().defaultCompaction().isEmpty()) {
-                    shell.printErr(
-                            "Note: allocate_tokens_for_keyspace and default_compaction need keyspaces; import a ring and pass this file with --with.");
-                }
-                return fromConfig(config, Profile.of(version.profile()).orElseThrow());
-            }
-            case "storage-conf" -> {
-                var problems = new Problems();
-                NodeConfig config = StorageConf.read(shell.read(file), problems);
-                shell.warn(problems.warnings());
-                return fromConfig(config, Profile.V0_6);
-            }
+        return switch (kind) {
+            case "ring", "describering", "status" -> fromNodetool();
+            case "cassandra.yaml" -> fromCassandraYaml();
+            case "storage-conf" -> fromStorageConf();
             default ->
                 throw BadInputException.in("KIND", "'" + kind + "' is not known", Suggestion.remedy(kind, KINDS));
+        };
+    }
+
+    private Scenario fromCassandraYaml() {
+        NodeConfig config = CassandraYaml.read(shell.read(file), Imports.settings());
+        var version = CassandraVersion.of(config);
+        if (ring.profile().isEmpty()) {
+            shell.printErr("Assumed: " + version.describe() + ".");
         }
+        if (!config.topology().allocationKeyspace().isEmpty()
+                || !config.topology().defaultCompaction().isEmpty()) {
+            shell.printErr(
+                    "Note: allocate_tokens_for_keyspace and default_compaction need keyspaces; import a ring and pass this file with --with.");
+        }
+        return fromConfig(config, Profile.of(version.profile()).orElseThrow());
+    }
+
+    private Scenario fromStorageConf() {
+        var problems = new Problems();
+        NodeConfig config = StorageConf.read(shell.read(file), problems);
+        shell.warn(problems.warnings());
+        return fromConfig(config, Profile.V0_6);
     }
 
     private Scenario fromNodetool() {
         if (nodes != 0) {
             throw BadInputException.in("--nodes", "the file already lists the nodes", "omit the option");
         }
-        LoadedRing loaded = ring.read(file, shell);
-        if (loaded.imported().isEmpty()) {
+        LoadedRing loadedRing = ring.read(file, shell);
+        if (loadedRing.imported().isEmpty()) {
             throw BadInputException.in(file, "is already a scenario", "specify a file with nodetool output");
         }
-        RingOptions.printNotes(loaded, shell);
-        if (loaded.keyspaces().isEmpty()) {
+        RingOptions.printNotes(loadedRing, shell);
+        if (loadedRing.keyspaces().isEmpty()) {
             shell.printErr("Note: the scenario has no keyspace; add one with --keyspace and --replication.");
-        } else if (loaded.tables().stream()
-                        .flatMap(table -> table.bytes().values().stream())
-                        .allMatch(bytes -> bytes == 0)
-                && loaded.loads().isEmpty()) {
+        } else if (!hasTableData(loadedRing) && loadedRing.loads().isEmpty()) {
             shell.printErr("Note: the file reports no load, so the nodes have no data; set data_per_node.");
         }
-        if (loaded.disks().isEmpty()) {
+        if (loadedRing.disks().isEmpty()) {
             shell.printErr("Note: the disk capacity is unknown, so no disk fills up; add --with df.txt.");
         }
-        return loaded.toScenario(name);
+        return loadedRing.toScenario(name);
     }
 
-    private Scenario fromConfig(NodeConfig config, Profile fallback) {
+    private static boolean hasTableData(LoadedRing loadedRing) {
+        return loadedRing.tables().stream()
+                .flatMap(table -> table.bytes().values().stream())
+                .anyMatch(bytes -> bytes != 0);
+    }
+
+    private Scenario fromConfig(NodeConfig config, Profile fileProfile) {
         ring.requireNoSupplements("the option supplements nodetool output, but " + file + " is a configuration file");
-        if (nodes < 0 || nodes > 100_000) {
-            throw BadInputException.in("--nodes", "'" + nodes + "' is out of range", "use a number from 1 to 100000");
+        if (nodes < 0 || nodes > MAX_NODES) {
+            throw BadInputException.in(
+                    "--nodes", "'" + nodes + "' is out of range", "use a number from 1 to " + MAX_NODES);
         }
-        int count = nodes > 0 ? nodes : Math.max(Math.max(3, config.seeds().size()), config.maxReplicationFactor());
+
+        int count = nodes > 0
+                ? nodes
+                : Math.max(Math.max(MIN_DEFAULT_NODES, config.seeds().size()), config.maxReplicationFactor());
         Optional<Partitioner> explicitPartitioner = ring.partitioner();
         Partitioner partitioner = explicitPartitioner.orElseGet(
                 () -> config.partitioner().isEmpty() ? Partitioner.MURMUR3 : partitionerOf(config));
         Scenario scenario = Imports.scenario(
-                name, ring.profile().orElse(fallback), config, partitioner, tokens(config, partitioner), count);
+                name, ring.profile().orElse(fileProfile), config, partitioner, tokens(config, partitioner), count);
+        printConfigNotes(config, fileProfile, scenario);
+        return scenario;
+    }
+
+    private void printConfigNotes(NodeConfig config, Profile fileProfile, Scenario scenario) {
         if (!config.initialTokens().isEmpty()) {
             shell.printErr(
                     "Note: n1 has the initial tokens; those of the other nodes will be generated from the seed.");
         }
-        if (fallback == Profile.V0_6 && scenario.model().tuning().engine().sync() instanceof SyncMode.Group) {
+        if (fileProfile == Profile.V0_6 && scenario.model().tuning().engine().sync() instanceof SyncMode.Group) {
             shell.printErr(
                     "Note: CommitLogSync batch with a window is written as group(WINDOW), its name since Cassandra 4.0.");
         }
@@ -191,7 +207,6 @@ public final class ImportCommand implements Callable<Integer> {
         if (scenario.keyspaces().isEmpty()) {
             shell.printErr("Note: the file defines no keyspace; add keyspaces to the scenario.");
         }
-        return scenario;
     }
 
     private List<Token> tokens(NodeConfig config, Partitioner partitioner) {

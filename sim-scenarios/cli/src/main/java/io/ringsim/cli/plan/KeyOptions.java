@@ -59,36 +59,40 @@ final class KeyOptions {
     /** Returns all keys in input order. Errors in any of the keys are reported together. */
     List<Key> read(Shell shell) {
         var problems = new Problems();
-        var read = new ArrayList<Key>();
+        var parsedKeys = new ArrayList<Key>();
         for (int i = 0; i < keys.size(); i++) {
             if (keys.get(i).equals("-") && file.isEmpty()) {
-                fromFile(shell.read("-"), read, problems);
+                parsedKeys.addAll(parseLines(shell.read("-"), problems));
             } else {
-                key(keys.get(i), Problem.error("KEY " + (i + 1), "", ""), problems)
-                        .ifPresent(read::add);
+                parse(keys.get(i), Problem.error("KEY " + (i + 1), "", ""), problems)
+                        .ifPresent(parsedKeys::add);
             }
         }
         if (!file.isEmpty()) {
-            fromFile(shell.read(file), read, problems);
+            parsedKeys.addAll(parseLines(shell.read(file), problems));
         }
-        if (read.isEmpty() && !problems.hasErrors()) {
+
+        if (parsedKeys.isEmpty() && !problems.hasErrors()) {
             problems.add(Problem.error("KEY", "no key was given", "pass keys as arguments, or use --keys FILE"));
         }
         problems.throwIfAny();
-        return read;
+        return parsedKeys;
     }
 
-    private void fromFile(Source source, List<Key> read, Problems problems) {
+    private List<Key> parseLines(Source source, Problems problems) {
+        var parsedKeys = new ArrayList<Key>();
         for (int number = 1; number <= source.lines().size(); number++) {
             String line = source.line(number);
             if (!line.isEmpty()) {
-                key(line, new Problem(source.name(), number, 1, line.length(), false, "", "", line), problems)
-                        .ifPresent(read::add);
+                var place = new Problem(source.name(), number, 1, line.length(), false, "", "", line);
+                parse(line, place, problems).ifPresent(parsedKeys::add);
             }
         }
+        return parsedKeys;
     }
 
-    private Optional<Key> key(String text, Problem place, Problems problems) {
+    /** Parses a key. If it is malformed, adds a problem at the location of {@code place} and returns empty. */
+    private Optional<Key> parse(String text, Problem place, Problems problems) {
         if (!hex) {
             return Optional.of(new Key(text, text.getBytes(StandardCharsets.UTF_8)));
         }

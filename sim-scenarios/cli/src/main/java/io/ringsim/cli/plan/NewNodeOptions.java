@@ -19,10 +19,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import picocli.CommandLine.Option;
 
 /** The options that place new nodes and choose their tokens. */
 final class NewNodeOptions {
+    private static final int MAX_TOKENS = 4_096;
+
     @Option(
             names = "--rack",
             split = ",",
@@ -75,34 +78,39 @@ final class NewNodeOptions {
                 .map(NodeConfig::numTokens)
                 .orElse(OptionalInt.empty())
                 .orElse(mostCommonTokenCount(ring, template)));
-        PlanCommand.requireRange("--num-tokens", count, 4_096);
-        var sizes = new LinkedHashMap<String, Integer>();
-        var existing = ring.locations().values();
-        var existingRacks = existing.stream()
-                .filter(place -> place.datacenter().equals(datacenter))
-                .map(Location::rack)
-                .toList();
-        racks.forEach(rack -> checkCase(rack, existingRacks));
-        (racks.isEmpty()
-                        ? existing.stream()
-                                .filter(place -> place.datacenter().equals(template))
-                                .map(Location::rack)
-                                .distinct()
-                                .sorted()
-                                .toList()
-                        : racks)
-                .forEach(rack -> sizes.put(
-                        rack,
-                        Collections.frequency(
-                                existing, Arguments.read("--rack", rack, name -> new Location(datacenter, name)))));
+        PlanCommand.requireRange("--num-tokens", count, MAX_TOKENS);
+
+        Map<String, Integer> rackSizes = candidateRackSizes(ring, datacenter, template);
         var joins = new ArrayList<OperatorAction.Bootstrap>();
         for (NodeId node : nodes) {
-            String rack = Collections.min(sizes.entrySet(), Map.Entry.comparingByValue())
+            String rack = Collections.min(rackSizes.entrySet(), Map.Entry.comparingByValue())
                     .getKey();
-            sizes.merge(rack, 1, Integer::sum);
+            rackSizes.merge(rack, 1, Integer::sum);
             joins.add(new OperatorAction.Bootstrap(node, new Location(datacenter, rack), count, List.of(), streams));
         }
         return joins;
+    }
+
+    /** Returns the current number of nodes in each rack that can take new nodes, as a mutable map in order of preference. */
+    private Map<String, Integer> candidateRackSizes(LoadedRing ring, String datacenter, String template) {
+        Collection<Location> locations = ring.locations().values();
+        List<String> existingRacks = racksIn(locations, datacenter);
+        racks.forEach(rack -> checkCase(rack, existingRacks));
+
+        Collection<String> candidates = racks.isEmpty() ? new TreeSet<>(racksIn(locations, template)) : racks;
+        var sizes = new LinkedHashMap<String, Integer>();
+        for (String rack : candidates) {
+            Location location = Arguments.read("--rack", rack, name -> new Location(datacenter, name));
+            sizes.put(rack, Collections.frequency(locations, location));
+        }
+        return sizes;
+    }
+
+    private static List<String> racksIn(Collection<Location> locations, String datacenter) {
+        return locations.stream()
+                .filter(location -> location.datacenter().equals(datacenter))
+                .map(Location::rack)
+                .toList();
     }
 
     private static int mostCommonTokenCount(LoadedRing ring, String datacenter) {
@@ -131,7 +139,8 @@ final class NewNodeOptions {
                     base.ring().partitioner().name() + " cannot be balanced without knowing the data",
                     "use plan bootstrap --tokens");
         }
-        if (isEven && !ring.hasRealTokens() && !base.profile().isAtLeast(Profile.V3_11)) {
+        boolean canAllocate = ring.hasRealTokens() || base.profile().isAtLeast(Profile.V3_11);
+        if (isEven && !canAllocate) {
             throw BadInputException.in(
                     "--allocation",
                     "Cassandra " + base.profile() + " has no allocator, and initial_token needs the real tokens",

@@ -11,6 +11,7 @@ import io.ringsim.ring.Token;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -60,6 +61,32 @@ final class PlanBootstrapCommand implements PlanOptions.ChangeFactory {
         var existingBootstrap = base.bootstraps().stream()
                 .filter(joining -> joining.node().equals(node))
                 .findFirst();
+        checkTokenOptions(ring, node, existingBootstrap);
+
+        String datacenter = existingBootstrap.isPresent() && dc.isEmpty()
+                ? existingBootstrap.get().location().datacenter()
+                : PlanCommand.datacenter(ring, "--dc", dc);
+        // A node that is already joining keeps its tokens and, unless the options move it, its location.
+        var placedBootstrap = existingBootstrap
+                .filter(joining -> joining.location().datacenter().equals(datacenter) && !placement.choosesRack())
+                .orElseGet(() -> placement
+                        .place(ring, List.of(node), datacenter, datacenter, true)
+                        .get(0));
+        var tokenSource = existingBootstrap.orElse(placedBootstrap);
+        List<Token> nodeTokens = tokens.isEmpty()
+                ? tokenSource.tokens()
+                : parseTokens(base.ring().partitioner());
+        return Change.operation(
+                placement.allocating(base, ring, datacenter),
+                new OperatorAction.Bootstrap(
+                        node,
+                        placedBootstrap.location(),
+                        nodeTokens.isEmpty() ? tokenSource.numTokens() : nodeTokens.size(),
+                        nodeTokens,
+                        tokenSource.streams()));
+    }
+
+    private void checkTokenOptions(LoadedRing ring, NodeId node, Optional<OperatorAction.Bootstrap> existingBootstrap) {
         if (existingBootstrap.isPresent() && placement.choosesTokens()) {
             throw BadInputException.in(
                     "--num-tokens",
@@ -72,39 +99,21 @@ final class PlanBootstrapCommand implements PlanOptions.ChangeFactory {
                     ring.file() + " does not list the other nodes' tokens",
                     "pass the output of nodetool ring");
         }
-        String datacenter = existingBootstrap
-                .filter(any -> dc.isEmpty())
-                .map(joining -> joining.location().datacenter())
-                .orElseGet(() -> PlanCommand.datacenter(ring, "--dc", dc));
-        var placed = existingBootstrap
-                .filter(joining -> joining.location().datacenter().equals(datacenter) && !placement.choosesRack())
-                .orElseGet(() -> placement
-                        .place(ring, List.of(node), datacenter, datacenter, true)
-                        .get(0));
-        var defined = existingBootstrap.orElse(placed);
-        List<Token> nodeTokens =
-                tokens.isEmpty() ? defined.tokens() : parseTokens(base.ring().partitioner());
-        return Change.operation(
-                placement.allocating(base, ring, datacenter),
-                new OperatorAction.Bootstrap(
-                        node,
-                        placed.location(),
-                        nodeTokens.isEmpty() ? defined.numTokens() : nodeTokens.size(),
-                        nodeTokens,
-                        defined.streams()));
+    }
+
+    private Token parseToken(Partitioner partitioner, String text) {
+        if (text.isEmpty()) {
+            throw new MalformedTextException(
+                    "'" + tokens + "' is not a list of tokens",
+                    "separate tokens with commas, for example --tokens 1,2,3");
+        }
+        return partitioner.parse(text);
     }
 
     private List<Token> parseTokens(Partitioner partitioner) {
         var result = new TreeSet<Token>();
         for (String text : tokens.split(",", -1)) {
-            Token token = Arguments.read("--tokens", text.strip(), input -> {
-                if (input.isEmpty()) {
-                    throw new MalformedTextException(
-                            "'" + tokens + "' is not a list of tokens",
-                            "separate tokens with commas, for example --tokens 1,2,3");
-                }
-                return partitioner.parse(input);
-            });
+            Token token = Arguments.read("--tokens", text.strip(), input -> parseToken(partitioner, input));
             if (!result.add(token)) {
                 throw BadInputException.in("--tokens", "token " + token + " is given twice", "remove the duplicate");
             }

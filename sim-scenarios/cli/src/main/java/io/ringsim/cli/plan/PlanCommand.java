@@ -89,7 +89,8 @@ public final class PlanCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (file.isEmpty() || (file.matches("[a-z][a-z-]*") && !Files.exists(Path.of(file)))) {
+        boolean isMisspelledOperation = file.matches("[a-z][a-z-]*") && !Files.exists(Path.of(file));
+        if (file.isEmpty() || isMisspelledOperation) {
             throw BadInputException.in(
                     "plan",
                     file.isEmpty()
@@ -97,14 +98,12 @@ public final class PlanCommand implements Callable<Integer> {
                             : "'" + file + "' is neither an operation nor a file",
                     Suggestion.remedy(file, List.copyOf(spec.subcommands().keySet())));
         }
-        return options.run(
-                shell,
-                file,
-                (ring, base) -> new Change(
-                        "timeline",
-                        Change.Kind.TIMELINE,
-                        ring.scenario().isPresent() ? base : Change.present(base),
-                        0));
+        return options.run(shell, file, PlanCommand::timeline);
+    }
+
+    private static Change timeline(LoadedRing ring, Scenario base) {
+        return new Change(
+                "timeline", Change.Kind.TIMELINE, ring.scenario().isPresent() ? base : Change.present(base), 0);
     }
 
     /** Adds the subcommand that the arguments name, or all if they name none. Building all takes longer than a small plan. */
@@ -123,7 +122,9 @@ public final class PlanCommand implements Callable<Integer> {
         RequestForms.ALL.stream()
                 .filter(form -> !WITHOUT_SUBCOMMAND.contains(form.name()))
                 .forEach(form -> subcommands.put(form.name(), () -> PlanFormCommand.spec(form)));
-        if (args.length > 1 && args[0].equals(plan.getCommandName()) && subcommands.containsKey(args[1])) {
+
+        boolean hasPlanArguments = args.length > 1 && args[0].equals(plan.getCommandName());
+        if (hasPlanArguments && subcommands.containsKey(args[1])) {
             subcommands.keySet().retainAll(List.of(args[1]));
         }
         subcommands.forEach(
@@ -148,7 +149,7 @@ public final class PlanCommand implements Callable<Integer> {
         private String name = "";
 
         @Option(names = "--dead", required = true, paramLabel = "NODE", description = "The dead node to replace.")
-        private String replaced = "";
+        private String deadNodeName = "";
 
         @Option(
                 names = "--dc",
@@ -164,9 +165,10 @@ public final class PlanCommand implements Callable<Integer> {
 
         @Override
         public Change of(LoadedRing ring, Scenario base) {
-            NodeId dead = PlanOptions.requireMember(ring, "--dead", Arguments.read("--dead", replaced, NodeId::new));
-            Location old = ring.view().location(dead);
-            String datacenter = dc.isEmpty() ? old.datacenter() : datacenter(ring, "--dc", dc);
+            NodeId dead =
+                    PlanOptions.requireMember(ring, "--dead", Arguments.read("--dead", deadNodeName, NodeId::new));
+            Location deadLocation = ring.view().location(dead);
+            String datacenter = dc.isEmpty() ? deadLocation.datacenter() : datacenter(ring, "--dc", dc);
             NewNodeOptions.checkCase(
                     rack,
                     ring.view().ring().nodes().stream()
@@ -177,16 +179,16 @@ public final class PlanCommand implements Callable<Integer> {
             var action = new OperatorAction.Replace(
                     Arguments.read("--node", name, NodeId::new),
                     dead,
-                    new Location(datacenter, rack.isEmpty() ? old.rack() : rack));
+                    new Location(datacenter, rack.isEmpty() ? deadLocation.rack() : rack));
             return operation(ring, base, action, Optional.of(dead));
         }
     }
 
     /** Returns a single operation. The node that it replaces or removes is assumed to be down, unless the input says otherwise. */
     static Change operation(LoadedRing ring, Scenario base, OperatorAction action, Optional<NodeId> dead) {
-        var assumed = dead.filter(node ->
+        var assumedDownNode = dead.filter(node ->
                 !ring.isUp(node) && base.step(action.name(), action.node()).isEmpty());
-        return Change.operation(Change.withDown(base, assumed.stream().toList()), action);
+        return Change.operation(Change.withDown(base, assumedDownNode.stream().toList()), action);
     }
 
     /** Returns the named datacenter or, for an empty name, the ring's only one. */

@@ -28,11 +28,11 @@ import java.util.zip.CRC32;
 public final class SweepWorkers {
     private static final Pattern ADDRESS = Pattern.compile("(.+):(\\d{1,5})");
     private static final int PORT_MAX = 65_535;
-    private static final String SECRET = "RINGSIM_SWEEP_SECRET";
+    private static final String SECRET_VARIABLE = "RINGSIM_SWEEP_SECRET";
 
     /** The description of the {@code --secret-file} option. */
     public static final String SECRET_FILE = "The file with the secret that the sweep and its workers share, at least "
-            + SharedSecret.MIN_LENGTH + " characters (default: the environment variable " + SECRET + ").";
+            + SharedSecret.MIN_LENGTH + " characters (default: the environment variable " + SECRET_VARIABLE + ").";
 
     private SweepWorkers() {}
 
@@ -41,7 +41,7 @@ public final class SweepWorkers {
         try {
             var self = Arguments.read("--listen", address, SweepWorkers::address);
             var secret = secret(secretFile);
-            var host = new SweepHost(free(self), secret, build(), shell::printErr);
+            var host = new SweepHost(requireFreePort(self), secret, buildId(), shell::printErr);
             shell.printErr("add workers on other machines, with the same secret: ringsim node --worker "
                     + ShellWord.quoted(address));
             return host;
@@ -63,11 +63,11 @@ public final class SweepWorkers {
         try (var interrupt = Interrupt.watch()) {
             var self = workerAddress.isEmpty()
                     ? localAddressFor(sweep)
-                    : free(Arguments.read("--listen", workerAddress, SweepWorkers::address));
-            String build = build();
+                    : requireFreePort(Arguments.read("--listen", workerAddress, SweepWorkers::address));
+            String buildId = buildId();
             while (!interrupt.isRequested()) {
                 shell.printErr("waiting for a sweep at " + address + ", with " + Amounts.count(jobs, "job"));
-                var worker = new SweepWorker(shell.runner().get(), build, shell::printErr);
+                var worker = new SweepWorker(shell.runner().get(), buildId, shell::printErr);
                 interrupt.onInterrupt(worker::stop);
                 shell.printErr("ran " + Amounts.count(worker.work(self, sweep, secret, jobs), "seed"));
             }
@@ -79,7 +79,7 @@ public final class SweepWorkers {
     /** Reads the shared secret. No option takes the secret itself, because other users can see a process's arguments. */
     private static SharedSecret secret(String file) {
         var secret = file.isEmpty()
-                ? System.getenv().getOrDefault(SECRET, "")
+                ? System.getenv().getOrDefault(SECRET_VARIABLE, "")
                 : Source.read(Path.of(file)).text();
         try {
             return new SharedSecret(secret);
@@ -88,12 +88,13 @@ public final class SweepWorkers {
                     "--secret-file",
                     "a sweep and its workers need a shared secret of at least " + SharedSecret.MIN_LENGTH
                             + " random characters, on one line",
-                    "create one with head -c 24 /dev/urandom | base64, and pass it in this file or in " + SECRET,
+                    "create one with head -c 24 /dev/urandom | base64, and pass it in this file or in "
+                            + SECRET_VARIABLE,
                     invalid);
         }
     }
 
-    private static InetSocketAddress free(InetSocketAddress address) {
+    private static InetSocketAddress requireFreePort(InetSocketAddress address) {
         Ports.requireFree("port for --listen", address.getHostString(), address.getPort());
         return address;
     }
@@ -123,7 +124,7 @@ public final class SweepWorkers {
     }
 
     /** Returns the CRC32 of the running jar and of the plug-in jars, which identify the build. */
-    private static String build() throws IOException {
+    private static String buildId() throws IOException {
         var code = Path.of(URI.create(SweepWorkers.class
                 .getProtectionDomain()
                 .getCodeSource()

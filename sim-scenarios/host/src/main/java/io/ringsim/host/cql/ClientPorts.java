@@ -11,10 +11,7 @@ import io.ringsim.cql.server.CqlAccessSettings;
  *     report to clients
  * @param admission the authentication, TLS and limits for clients
  */
-public record ClientPorts(
-        String bindAddress,
-        int first,
-        CqlAccessSettings admission) {
+public record ClientPorts(String bindAddress, int first, CqlAccessSettings admission) {
     /**
      * Creates ports without authentication or TLS.
      *

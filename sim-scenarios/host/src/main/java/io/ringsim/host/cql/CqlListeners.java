@@ -62,8 +62,7 @@ public final class CqlListeners {
         this.ports = ports;
         this.facts = new CqlClusterInfo(
                 cluster,
-                node -> hooks
-                        .addressOf(node)
+                node -> hooks.addressOf(node)
                         .or(() -> hosts.hostOf(node)
                                 .filter(hostAddress -> portOf(node) != 0)
                                 .flatMap(hostAddress ->
@@ -138,8 +137,7 @@ public final class CqlListeners {
     }
 
     private Behavior<CqlListener.Command> listener(NodeId node, ActorRef<Node.Command> actor, boolean isAwaited) {
-        var address =
-                hooks.addressOf(node).orElseGet(() -> new InetSocketAddress(ports.bindAddress(), portOf(node)));
+        var address = hooks.addressOf(node).orElseGet(() -> new InetSocketAddress(ports.bindAddress(), portOf(node)));
         return CqlListener.create(
                 node,
                 address,

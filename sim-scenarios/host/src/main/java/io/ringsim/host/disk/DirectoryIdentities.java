@@ -186,9 +186,7 @@ public final class DirectoryIdentities {
                 return false;
             }
         }
-        var record = new NodeRecordFile(
-                        nodePlaces.get(0).disk().disk(), settings.partitioner())
-                .read();
+        var record = new NodeRecordFile(nodePlaces.get(0).disk().disk(), settings.partitioner()).read();
         return record.generation() > 0 && !record.hasLeft();
     }
 

@@ -34,7 +34,6 @@ public final class DirectoryKeeper {
     /** A copy of a directory is recognized as old if the host has run for this long since. */
     private static final Duration INTERVAL = Duration.ofSeconds(10);
 
-
     private final DirectorySettings settings;
     private final HostDisks disks;
     private final Logger log;
@@ -49,7 +48,8 @@ public final class DirectoryKeeper {
     private boolean isStarting = true;
     private String failure = "";
 
-    public DirectoryKeeper(DirectorySettings settings, HostDisks disks, ActorSystem<?> system, Logger log) throws IOException {
+    public DirectoryKeeper(DirectorySettings settings, HostDisks disks, ActorSystem<?> system, Logger log)
+            throws IOException {
         this.head = DirectoryIdentities.Head.of(disks.ofHost());
         this.settings = settings;
         this.disks = disks;

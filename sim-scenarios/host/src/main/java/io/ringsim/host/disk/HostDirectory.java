@@ -99,9 +99,8 @@ public final class HostDirectory implements Closeable {
                     + "; use another data-directory, or restore the previous cluster-name and partitioner");
         }
         checkFiles(settings, disks);
-        var added = AddedNodes.read(settings, disks).stream()
-                .map(JoinRequest::node)
-                .toList();
+        var added =
+                AddedNodes.read(settings, disks).stream().map(JoinRequest::node).toList();
         for (var node : disks.nodes()) {
             if (!added.contains(node)) {
                 checkNode(node, disks.of(node).disk(), settings);
@@ -120,9 +119,7 @@ public final class HostDirectory implements Closeable {
             FoundingState.check(disks.ofHost());
             for (var added : AddedNodes.read(settings, disks)) {
                 directory = settings.directory().resolve(added.node().value());
-                new NodeRecordFile(
-                                disks.of(added.node()).disk(), settings.partitioner())
-                        .read();
+                new NodeRecordFile(disks.of(added.node()).disk(), settings.partitioner()).read();
             }
         } catch (CorruptFileException corrupt) {
             throw new DataFormat.Unsupported(directory + "/" + corrupt.getMessage(), corrupt);

@@ -157,8 +157,8 @@ public final class EmbeddedRing implements AutoCloseable {
         this.login = users.stream().findFirst().map(user -> new Login(user, users, 0));
         var disks = directory.map(HostDisks::in).orElseGet(HostDisks::inMemory);
         var parts = faults.decorate(disks, requests, statements);
-        var ports = new ClientPorts(
-                InetAddress.getLoopbackAddress().getHostAddress(), 0, CqlAccessSettings.of(passwords));
+        var ports =
+                new ClientPorts(InetAddress.getLoopbackAddress().getHostAddress(), 0, CqlAccessSettings.of(passwords));
         this.settings = settings(layout, directory.orElse(Path.of("memory")), ports);
         HostDirectory.checkFiles(settings.directorySettings(), disks);
         DirectoryIdentities.check(settings.directorySettings(), disks);

@@ -17,7 +17,8 @@ public final class SchemaDrift {
      *
      * @param isEmbedded whether the host's {@code Ring} creates what is missing, and uses the tables as {@code Table}s
      */
-    public static List<String> between(List<Keyspace> keyspaces, List<TableMetadata> tables, Schema live, boolean isEmbedded) {
+    public static List<String> between(
+            List<Keyspace> keyspaces, List<TableMetadata> tables, Schema live, boolean isEmbedded) {
         var differences = new ArrayList<String>();
         for (var keyspace : keyspaces) {
             var actual = live.keyspace(keyspace.name()).map(liveKeyspace -> replication(liveKeyspace.keyspace()));

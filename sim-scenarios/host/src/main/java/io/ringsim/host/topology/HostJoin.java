@@ -40,7 +40,10 @@ public final class HostJoin {
      * @param observer present if the ring follows its cluster, so that a new node replaces one that is gone
      */
     public record Setup(
-            Duration retryAfter, Optional<Function<Node.State, Reconciler>> observer, boolean isEmbedded, ActorRef<JoinResult> owner) {}
+            Duration retryAfter,
+            Optional<Function<Node.State, Reconciler>> observer,
+            boolean isEmbedded,
+            ActorRef<JoinResult> owner) {}
 
     public interface Command {}
 

@@ -255,7 +255,10 @@ class DirectoryIdentitiesTest {
                                         HostConfig.quoted(folder.resolve("data").toString()),
                                         HostConfig.quoted(log.toString()))));
         HostDirectory.take(config.settings().directorySettings()).close();
-        DirectoryIdentities.read(config.settings().directorySettings(), config.directories().open(), true)
+        DirectoryIdentities.read(
+                        config.settings().directorySettings(),
+                        config.directories().open(),
+                        true)
                 .advance(Instant.EPOCH, random);
         config.directories().check(config.settings().directorySettings());
 

@@ -47,7 +47,7 @@ final class Assessor {
 
     /** Returns whether the node has been a running member without a fault from the given time until now. */
     boolean isHealthy(NodeId node, Duration since) {
-        return has(node, NodeRole.SERVING, since) && !health.isAffected(node, since);
+        return hasRole(node, NodeRole.SERVING, since) && !health.isAffected(node, since);
     }
 
     /** Returns whether a coordinator and a replica have been healthy and connected from the given time until now. */
@@ -72,7 +72,7 @@ final class Assessor {
         return tableIds.size() == 1 && tableIds.get(0).isPresent();
     }
 
-    private boolean has(NodeId node, NodeRole role, Duration since) {
+    private boolean hasRole(NodeId node, NodeRole role, Duration since) {
         return timelines.roleSince(node, since).filter(role::equals).isPresent();
     }
 
@@ -104,14 +104,14 @@ final class Assessor {
         if (entry.isEmpty()) {
             return List.of();
         }
-        var able = new ArrayList<NodeId>();
+        var ableVoters = new ArrayList<NodeId>();
         for (var voter : entry.get().voterNames()) {
             var state = ring.peek(ring.node(voter));
             if (state.isEmpty() || state.get().record().metadata().isVoter(voter)) {
-                able.add(voter);
+                ableVoters.add(voter);
             }
         }
-        return List.of(Need.ofVoters(entry.get().voters().size(), able));
+        return List.of(Need.ofVoters(entry.get().voters().size(), ableVoters));
     }
 
     /** Returns whether the request is a counter update that the coordinator passes to a replica, which leads it. */
@@ -151,17 +151,28 @@ final class Assessor {
         for (var need : needsOf(call, coordinator, states, began)) {
             assessment.add(need.count(), need.nodes(), need.spare(), replica -> {
                 var standing = standing(states, replica, need.pending().contains(replica), began);
-                boolean mayLoseVotes = !call.votes().isEmpty() && health.mayLoseVotes(coordinator, replica, began);
-                if (standing == Standing.HEALTHY && mayLoseVotes) {
-                    return Standing.SUSPECT;
-                }
-                if (standing != Standing.HEALTHY || !isSlow.test(coordinator, replica)) {
-                    return standing;
-                }
-                // After a fault, TCP may still be backing off, or may find that its connection is gone.
-                return isDetected(coordinator, replica, began) ? Standing.OVERLOADED : Standing.SUSPECT;
+                return standing == Standing.HEALTHY
+                        ? standingOfHealthy(call, coordinator, replica, began, isSlow)
+                        : standing;
             });
         }
+    }
+
+    /** Downgrades a healthy replica whose votes may have been lost, or that was too slow. */
+    private Standing standingOfHealthy(
+            ObservedRequest call,
+            NodeId coordinator,
+            NodeId replica,
+            Duration began,
+            BiPredicate<NodeId, NodeId> isSlow) {
+        if (!call.votes().isEmpty() && health.mayLoseVotes(coordinator, replica, began)) {
+            return Standing.SUSPECT;
+        }
+        if (!isSlow.test(coordinator, replica)) {
+            return Standing.HEALTHY;
+        }
+        // After a fault, TCP may still be backing off, or may find that its connection is gone.
+        return isDetected(coordinator, replica, began) ? Standing.OVERLOADED : Standing.SUSPECT;
     }
 
     private Set<Need> needsOf(ObservedRequest call, NodeId coordinator, List<Node.State> states, Duration began) {
@@ -197,9 +208,10 @@ final class Assessor {
         long markedUp = states.stream()
                 .filter(state -> state.knowledge().alive(coordinator).test(replica))
                 .count();
-        boolean isAble = (has(replica, NodeRole.SERVING, began) || (isPending && has(replica, NodeRole.JOINING, began)))
-                && !health.isAffected(replica, began)
-                && !health.isAffected(coordinator, replica, began);
+        boolean isAble =
+                (hasRole(replica, NodeRole.SERVING, began) || (isPending && hasRole(replica, NodeRole.JOINING, began)))
+                        && !health.isAffected(replica, began)
+                        && !health.isAffected(coordinator, replica, began);
         if (isAble && (markedUp == states.size() || isDetected(coordinator, replica, began))) {
             return Standing.HEALTHY;
         }
@@ -207,7 +219,7 @@ final class Assessor {
         if (isAble && haveKeptRoles(coordinator, replica, since) && !wereDisturbed(coordinator, replica, since)) {
             return Standing.CONVICTED;
         }
-        boolean isGone = has(replica, NodeRole.STOPPED, since) || health.areSeparated(coordinator, replica, since);
+        boolean isGone = hasRole(replica, NodeRole.STOPPED, since) || health.areSeparated(coordinator, replica, since);
         return markedUp == 0 || (isGone && isDetected(coordinator, replica, began)) ? Standing.DOWN : Standing.SUSPECT;
     }
 

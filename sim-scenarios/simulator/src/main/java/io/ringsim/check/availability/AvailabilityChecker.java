@@ -34,7 +34,6 @@ import io.ringsim.workload.History;
 import io.ringsim.workload.RequestObserver;
 import io.ringsim.workload.RequestType;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -57,15 +56,15 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
      *
      * @param diskTimes the busy time of each node's disk when the request was sent, in nanoseconds
      */
-    private record Sent(
+    private record SentRequest(
             ObservedRequest call,
             NodeId coordinator,
             Duration began,
             Map<NodeId, Long> diskTimes,
             Optional<Contention.Round> round,
             boolean isFinalRead) {
-        Sent needing(List<Need> votes) {
-            return new Sent(call.needing(votes), coordinator, began, diskTimes, round, isFinalRead);
+        SentRequest needing(List<Need> votes) {
+            return new SentRequest(call.needing(votes), coordinator, began, diskTimes, round, isFinalRead);
         }
     }
 
@@ -98,7 +97,7 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
     /** A saturated ring fails most requests. The client metrics count them all, but a result cannot describe each. */
     private static final int LISTED_MAX = 1_000;
 
-    private final Map<Rule, Integer> tolerated = new EnumMap<>(Rule.class);
+    private final Map<Rule, Integer> toleratedFailures = new EnumMap<>(Rule.class);
     private final RingInspector ring;
     private final InvariantChecks invariants;
     private final RingHealth health;
@@ -108,7 +107,7 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
     private final MessageDelays metadataDelays;
 
     /** The requests of the last read timeout, and the one before them, by their start. */
-    private final TreeMap<Duration, Sent> recent = new TreeMap<>();
+    private final TreeMap<Duration, SentRequest> recentRequests = new TreeMap<>();
 
     private Duration longestReadTimeout = Duration.ZERO;
     private final long syncDelayNanos;
@@ -179,7 +178,7 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
      * A step sends few requests, so on a ring at rest it must succeed whenever enough nodes are healthy: neither the speed
      * of the model nor a node that lacks the table excuses it.
      */
-    private boolean isRequiredOfStep(Sent sent, Outcome outcome) {
+    private boolean isRequiredOfStep(SentRequest sent, Outcome outcome) {
         var judgement = judge(sent, outcome.result(), true);
         if (judgement.isRequired()) {
             return true;
@@ -194,19 +193,27 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
         return false;
     }
 
-    private Sent begin(ObservedRequest call, NodeId coordinator, boolean isFinalRead) {
+    private SentRequest begin(ObservedRequest call, NodeId coordinator, boolean isFinalRead) {
         var diskTimes = new HashMap<NodeId, Long>();
         ring.nodes().forEach(node -> diskTimes.put(node.id(), node.busyNanos()));
         var round = call.kind().usesPaxos()
                 ? Optional.of(contention(call).began(ring.now()))
                 : Optional.<Contention.Round>empty();
-        var sent = new Sent(call, coordinator, ring.now(), diskTimes, round, isFinalRead);
-        recent.put(ring.now(), sent);
-        longestReadTimeout = Collections.max(
-                List.of(longestReadTimeout, timeouts(coordinator, ring.now()).readRequestTimeout()));
-        Optional.ofNullable(recent.floorKey(ring.now().minus(longestReadTimeout)))
-                .ifPresent(oldest -> recent.headMap(oldest).clear());
+        var sent = new SentRequest(call, coordinator, ring.now(), diskTimes, round, isFinalRead);
+        addToRecentRequests(sent);
         return sent;
+    }
+
+    private void addToRecentRequests(SentRequest sent) {
+        recentRequests.put(sent.began(), sent);
+        var readTimeout = timeouts(sent.coordinator(), sent.began()).readRequestTimeout();
+        if (readTimeout.compareTo(longestReadTimeout) > 0) {
+            longestReadTimeout = readTimeout;
+        }
+        var oldestNeeded = recentRequests.floorKey(sent.began().minus(longestReadTimeout));
+        if (oldestNeeded != null) {
+            recentRequests.headMap(oldestNeeded).clear();
+        }
     }
 
     @Override
@@ -216,23 +223,23 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
     @Override
     public void onReadExpired(NodeId coordinator, NodeId replica, Duration waited) {
         var began = ring.now().minus(waited);
-        var earlier = recent.floorEntry(began);
-        if (earlier != null
-                && waited.compareTo(timeouts(coordinator, began)
-                                .readRequestTimeout()
-                                .dividedBy(2))
-                        >= 0
-                && assessor.areHealthy(coordinator, replica, earlier.getKey())
-                && !isSlow(earlier.getValue(), coordinator, replica, waited)
-                && !isSlow(earlier.getValue(), coordinator, coordinator, waited)) {
-            var violation = Violation.of(
-                    ViolationKind.REPLICA_SILENT,
-                    replica + " did not respond to a read of " + coordinator + " (sent at " + Amounts.timestamp(began)
-                            + "), although both were healthy",
-                    replica,
-                    coordinator);
-            invariants.reportAlways(Check.REQUESTS_SUCCEED, CheckResult.of(1, List.of(violation)));
+        var earlier = recentRequests.floorEntry(began);
+        if (earlier == null) {
+            return;
         }
+        var halfTimeout = timeouts(coordinator, began).readRequestTimeout().dividedBy(2);
+        if (waited.compareTo(halfTimeout) < 0 || !assessor.areHealthy(coordinator, replica, earlier.getKey())) {
+            return;
+        }
+        var request = earlier.getValue();
+        if (isSlow(request, coordinator, replica, waited) || isSlow(request, coordinator, coordinator, waited)) {
+            return;
+        }
+
+        var message = replica + " did not respond to a read of " + coordinator + " (sent at " + Amounts.timestamp(began)
+                + "), although both were healthy";
+        var violation = Violation.of(ViolationKind.REPLICA_SILENT, message, replica, coordinator);
+        invariants.reportAlways(Check.REQUESTS_SUCCEED, CheckResult.of(1, List.of(violation)));
     }
 
     private Contention contention(ObservedRequest call) {
@@ -243,12 +250,12 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
         return ring.node(coordinator).tuningAt(time).requests();
     }
 
-    private Duration writeTimeout(Sent sent) {
+    private Duration writeTimeout(SentRequest sent) {
         return timeouts(sent.coordinator(), sent.began()).writeRequestTimeout();
     }
 
     /** A request can consist of reads and writes, each of which has the timeout that applied at its own start. */
-    private boolean hasOutlastedATimeout(Sent sent, Duration waited) {
+    private boolean hasOutlastedATimeout(SentRequest sent, Duration waited) {
         return ring.node(sent.coordinator()).tunings(sent.began(), ring.now()).values().stream()
                 .map(tuning -> tuning.requests())
                 .flatMap(limits -> Stream.of(
@@ -256,7 +263,7 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
                 .anyMatch(timeout -> waited.compareTo(timeout) >= 0);
     }
 
-    private void onEnd(Sent sent, Optional<Outcome> outcome) {
+    private void onEnd(SentRequest sent, Optional<Outcome> outcome) {
         var result = outcome.map(Outcome::result).orElse(Result.TIMEOUT);
         var judgement = judge(sent, result, outcome.isPresent());
         speculations.ended(sent.call(), sent.coordinator(), ring.now().minus(sent.began()));
@@ -278,7 +285,7 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
         }
     }
 
-    private void count(Sent sent, Result result, Judgement judgement) {
+    private void count(SentRequest sent, Result result, Judgement judgement) {
         var kind = sent.call().kind();
         var increment = new RequestCounts(
                 kind.toString(),
@@ -290,7 +297,7 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
         counts.merge(kind, increment, RequestCounts::plus);
     }
 
-    private void onFailure(Sent sent, Judgement judgement, Violation failure) {
+    private void onFailure(SentRequest sent, Judgement judgement, Violation failure) {
         var call = sent.call();
         invariants.reportAlways(Check.REQUESTS_SUCCEED, resultOf(judgement, failure));
         // A competitor whose message was dropped or delayed can have won the round and still not be decided.
@@ -314,7 +321,7 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
             return CheckResult.of(1, List.of(failure));
         }
         var exemption = judgement.exemption().get();
-        if (tolerated.merge(exemption.rule(), 1, Integer::sum) > LISTED_MAX) {
+        if (toleratedFailures.merge(exemption.rule(), 1, Integer::sum) > LISTED_MAX) {
             return CheckResult.skipped("only the first " + Amounts.count(LISTED_MAX)
                     + " failures are listed for the reason: " + exemption);
         }
@@ -323,12 +330,12 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
                 .result();
     }
 
-    private Assessment assess(Sent sent) {
+    private Assessment assess(SentRequest sent) {
         return assessor.assess(sent.call(), sent.coordinator(), sent.began(), (from, to) -> false);
     }
 
     /** Judges a request that has just ended. One that succeeded is judged as if it had waited, for the metrics. */
-    private Judgement judge(Sent sent, Result result, boolean isAnswered) {
+    private Judgement judge(SentRequest sent, Result result, boolean isAnswered) {
         var call = sent.call();
         if (!assessor.isHealthy(sent.coordinator(), sent.began())) {
             return Judgement.lacking("the coordinator was not healthy", Optional.empty());
@@ -362,7 +369,7 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
     }
 
     /** Judges a timeout by the measured delays. A slow replica is overloaded, or is still recovering from a fault. */
-    private Judgement judgeSpeed(Sent sent, Assessment replicas, Duration waited) {
+    private Judgement judgeSpeed(SentRequest sent, Assessment replicas, Duration waited) {
         // A replica that is asked in place of a faulty one has only the rest of the time.
         var speculation = replicas.nodes(Standing.SUSPECT).isEmpty()
                 ? Optional.<Duration>empty()
@@ -381,7 +388,7 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
      * Returns whether the measured delays of a replica's link and disk can add up to the given time. The
      * disk counts twice, because the phases of a request can wait for different disks.
      */
-    private boolean isSlow(Sent sent, NodeId coordinator, NodeId replica, Duration time) {
+    private boolean isSlow(SentRequest sent, NodeId coordinator, NodeId replica, Duration time) {
         var call = sent.call();
         double hops = (double) call.hops() * assessor.steps(call, sent.coordinator(), sent.began());
         // After a change of the topology, a node fetches the entry and the request is sent again.
@@ -397,7 +404,7 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
     }
 
     /** Describes a failed request. */
-    private Violation describe(Sent sent, Judgement judgement, Optional<Outcome> outcome) {
+    private Violation describe(SentRequest sent, Judgement judgement, Optional<Outcome> outcome) {
         var replicas = judgement.replicas().map(assessment -> "; " + assessment).orElse("");
         var message =
                 sent.call() + " through " + sent.coordinator() + " failed (sent at " + Amounts.timestamp(sent.began())

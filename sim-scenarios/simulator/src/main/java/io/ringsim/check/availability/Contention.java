@@ -22,42 +22,42 @@ final class Contention {
 
     /** One Paxos request. */
     static final class Round {
-        private boolean overlaps;
-        private boolean follows;
+        private boolean hasOverlap;
+        private boolean followsClosely;
 
         /** Returns whether the request competed with another one. */
         boolean isContended() {
-            return overlaps || follows;
+            return hasOverlap || followsClosely;
         }
     }
 
-    private final List<Round> open = new ArrayList<>();
+    private final List<Round> openRounds = new ArrayList<>();
     private Duration busyUntil = Duration.ZERO;
-    private int timeouts;
+    private int consecutiveTimeouts;
     private Duration firstTimeout = Duration.ZERO;
 
     Round began(Duration now) {
         var round = new Round();
-        round.follows = now.compareTo(busyUntil) < 0;
-        round.overlaps = !open.isEmpty();
-        open.forEach(other -> other.overlaps = true);
-        open.add(round);
+        round.followsClosely = now.compareTo(busyUntil) < 0;
+        round.hasOverlap = !openRounds.isEmpty();
+        openRounds.forEach(other -> other.hasOverlap = true);
+        openRounds.add(round);
         return round;
     }
 
     /** Records that the client no longer waits for a request, which its coordinator runs until the given time. */
     void ended(Round round, Duration until) {
-        open.remove(round);
+        openRounds.remove(round);
         var quiet = until.plus(LINGERING);
         busyUntil = quiet.compareTo(busyUntil) > 0 ? quiet : busyUntil;
     }
 
     /** Records a conditional write that was decided, and returns the result of the progress check. */
     CheckResult decided(Round round) {
-        if (round.overlaps) {
-            timeouts = 0;
+        if (round.hasOverlap) {
+            consecutiveTimeouts = 0;
         }
-        return CheckResult.of(round.overlaps ? 1 : 0, List.of());
+        return CheckResult.of(round.hasOverlap ? 1 : 0, List.of());
     }
 
     /**
@@ -67,11 +67,13 @@ final class Contention {
      * @param failure the failure of that write
      */
     CheckResult timedOut(Duration began, Violation failure) {
-        if (timeouts++ == 0) {
+        if (consecutiveTimeouts == 0) {
             firstTimeout = began;
         }
+        consecutiveTimeouts++;
+
         var tally = new CheckTally().examined(1);
-        if (timeouts == TIMEOUTS_MAX) {
+        if (consecutiveTimeouts == TIMEOUTS_MAX) {
             tally.violation(failure.withKind(ViolationKind.CONDITIONAL_WRITES_STARVED)
                     .prefixed(TIMEOUTS_MAX + " contended conditional writes in a row have timed out since "
                             + Amounts.timestamp(firstTimeout) + ", most recently "));

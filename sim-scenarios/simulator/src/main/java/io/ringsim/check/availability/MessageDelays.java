@@ -15,23 +15,23 @@ import java.util.function.LongSupplier;
 final class MessageDelays implements NetworkObserver {
     private record Direction(NodeId from, NodeId to) {}
 
-    private record Sent(WireMessage message, long at) {}
+    private record SentMessage(WireMessage message, long at) {}
 
     /** A message that is no longer in flight. A lost message has the delay {@link Long#MAX_VALUE}. */
     private record Delay(long sentAt, long nanos) {}
 
     /** One direction of a connection, which delivers its messages in order. */
     private static final class Link {
-        private final ArrayDeque<Sent> inFlight = new ArrayDeque<>();
+        private final ArrayDeque<SentMessage> inFlight = new ArrayDeque<>();
 
         /** The number of messages in flight by their send time, because a saturated link has too many to scan. */
         private final TreeMap<Long, Integer> sendTimes = new TreeMap<>();
 
         /** The messages that were at least as slow as all later ones, by their send time. */
-        private final TreeMap<Long, Delay> slowest = new TreeMap<>();
+        private final TreeMap<Long, Delay> slowestMessages = new TreeMap<>();
 
         private void sent(WireMessage message, long now) {
-            inFlight.add(new Sent(message, now));
+            inFlight.add(new SentMessage(message, now));
             sendTimes.merge(now, 1, Integer::sum);
         }
 
@@ -54,14 +54,15 @@ final class MessageDelays implements NetworkObserver {
         }
 
         private void add(Delay delay) {
-            while (!slowest.isEmpty() && slowest.lastEntry().getValue().nanos() < delay.nanos()) {
-                slowest.pollLastEntry();
+            while (!slowestMessages.isEmpty()
+                    && slowestMessages.lastEntry().getValue().nanos() < delay.nanos()) {
+                slowestMessages.pollLastEntry();
             }
-            slowest.putIfAbsent(delay.sentAt(), delay);
+            slowestMessages.putIfAbsent(delay.sentAt(), delay);
         }
 
         private long longest(long since, long now) {
-            var slow = slowest.ceilingEntry(since);
+            var slow = slowestMessages.ceilingEntry(since);
             long ended = slow == null ? 0 : Math.min(slow.getValue().nanos(), now - slow.getKey());
             long open = now - Objects.requireNonNullElse(sendTimes.ceilingKey(since), now);
             return Math.max(ended, open);

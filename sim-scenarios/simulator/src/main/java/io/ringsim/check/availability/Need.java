@@ -58,7 +58,7 @@ record Need(int count, List<NodeId> members, List<NodeId> pending, int spare) {
                     .toList();
         }
 
-        private Predicate<NodeId> in(String datacenter) {
+        private Predicate<NodeId> inDatacenter(String datacenter) {
             return node -> view.location(node).datacenter().equals(datacenter);
         }
     }
@@ -70,6 +70,7 @@ record Need(int count, List<NodeId> members, List<NodeId> pending, int spare) {
         boolean isRead = readsReplicas(call.kind());
         var tokens = new TreeSet<>(call.tokens(placement.view().ring()));
         placement.view().futureRings().values().forEach(future -> tokens.addAll(call.tokens(future)));
+
         for (var token : tokens) {
             var natural = placement.natural(token);
             int spare = speculates ? 1 : spareWithoutSpeculation(call.kind(), natural.contains(coordinator));
@@ -80,22 +81,29 @@ record Need(int count, List<NodeId> members, List<NodeId> pending, int spare) {
                 } else if (!placement.futureRings(false).isEmpty()) {
                     needs.addAll(replicas.inAllRings(level, placement, datacenter, token, isRead));
                 } else {
-                    // Each pending replica that counts for the level raises the need by one. [CASSANDRA-833]
-                    replicas.at(level, placement, placement.view().ring(), datacenter)
-                            .forEach(need -> needs.add(
-                                    need.withCount(need.count() + need.pending().size())));
+                    needs.addAll(replicas.withPendingReplicas(level, placement, datacenter));
                 }
             }
         }
         if (call.kind() == RequestType.BATCH) {
-            var peers = placement.view().ring().nodes().stream()
-                    .filter(placement.in(datacenter).and(node -> !node.equals(coordinator)))
-                    .toList();
-            // The coordinator waits for up to two random peers that it has marked up. Without peers, it stores the
-            // entry itself.
-            needs.add(new Need(Math.min(1, peers.size()), peers, List.of(), 0));
+            needs.add(ofBatchlog(placement, coordinator, datacenter));
         }
         return needs.stream().distinct().toList();
+    }
+
+    /** The coordinator waits for up to two random peers that it has marked up. Without peers, it stores the entry itself. */
+    private static Need ofBatchlog(Placement placement, NodeId coordinator, String datacenter) {
+        var peers = placement.view().ring().nodes().stream()
+                .filter(placement.inDatacenter(datacenter).and(node -> !node.equals(coordinator)))
+                .toList();
+        return new Need(Math.min(1, peers.size()), peers, List.of(), 0);
+    }
+
+    /** Each pending replica that counts for the level raises the need by one. [CASSANDRA-833] */
+    private List<Need> withPendingReplicas(ConsistencyLevel level, Placement placement, String datacenter) {
+        return atLevel(level, placement, placement.view().ring(), datacenter).stream()
+                .map(need -> need.withCount(need.count() + need.pending().size()))
+                .toList();
     }
 
     private static int spareWithoutSpeculation(RequestType kind, boolean isCoordinatorReplica) {
@@ -121,15 +129,15 @@ record Need(int count, List<NodeId> members, List<NodeId> pending, int spare) {
     }
 
     /** Returns the need for a majority of the voters of the metadata log, of which only the given ones can vote. */
-    static Need ofVoters(int voters, List<NodeId> able) {
-        return new Need(voters / 2 + 1, able, List.of(), ANY_NUMBER);
+    static Need ofVoters(int voters, List<NodeId> ableVoters) {
+        return new Need(voters / 2 + 1, ableVoters, List.of(), ANY_NUMBER);
     }
 
     private List<Need> inAllRings(
             ConsistencyLevel level, Placement placement, String datacenter, Token token, boolean isRead) {
         var current = new Need(0, members, List.of(), spare);
-        var needs =
-                new ArrayList<>(current.at(level, placement, placement.view().ring(), datacenter));
+        var needs = new ArrayList<>(
+                current.atLevel(level, placement, placement.view().ring(), datacenter));
         if (isRead && level != ConsistencyLevel.ONE && level != ConsistencyLevel.LOCAL_ONE) {
             needs.addAll(forReadRepair(level, placement, datacenter, token));
         }
@@ -140,12 +148,12 @@ record Need(int count, List<NodeId> members, List<NodeId> pending, int spare) {
                     replicas.stream().filter(node -> !members.contains(node)).toList();
             if (!gaining.isEmpty()) {
                 new Need(0, staying, gaining, spare)
-                        .at(level, placement, ring, datacenter)
+                        .atLevel(level, placement, ring, datacenter)
                         .forEach(need -> needs.add(need.withCount(
                                 Math.min(need.count(), need.nodes().size()))));
                 // A read has one spare replica for both rings.
                 new Need(0, members, gaining, spare)
-                        .at(level, placement, ring, datacenter)
+                        .atLevel(level, placement, ring, datacenter)
                         .forEach(need -> needs.add(need.withCount(0)));
             }
         }
@@ -160,7 +168,7 @@ record Need(int count, List<NodeId> members, List<NodeId> pending, int spare) {
             var staying = replicas.stream().filter(members::contains).toList();
             var gaining =
                     replicas.stream().filter(node -> !members.contains(node)).toList();
-            for (var need : new Need(0, staying, gaining, ANY_NUMBER).at(level, placement, ring, datacenter)) {
+            for (var need : new Need(0, staying, gaining, ANY_NUMBER).atLevel(level, placement, ring, datacenter)) {
                 needs.add(need.withCount(
                         gaining.isEmpty()
                                 ? 0
@@ -174,7 +182,7 @@ record Need(int count, List<NodeId> members, List<NodeId> pending, int spare) {
         return new Need(other, members, pending, spare);
     }
 
-    private List<Need> at(ConsistencyLevel level, Placement placement, TokenRing ring, String datacenter) {
+    private List<Need> atLevel(ConsistencyLevel level, Placement placement, TokenRing ring, String datacenter) {
         int factor = placement.replication().replicationFactor(ring);
         var factors = ConsistencyLevel.datacenters(placement.replication());
         return switch (level) {
@@ -183,15 +191,16 @@ record Need(int count, List<NodeId> members, List<NodeId> pending, int spare) {
             case THREE -> among(3, any -> true);
             case ALL -> among(factor, any -> true);
             case QUORUM, SERIAL -> among(factor / 2 + 1, any -> true);
-            case LOCAL_ONE -> among(1, placement.in(datacenter));
+            case LOCAL_ONE -> among(1, placement.inDatacenter(datacenter));
             case LOCAL_QUORUM, LOCAL_SERIAL ->
-                among(factors.getOrDefault(datacenter, factor) / 2 + 1, placement.in(datacenter));
+                among(factors.getOrDefault(datacenter, factor) / 2 + 1, placement.inDatacenter(datacenter));
             case EACH_QUORUM ->
                 factors.isEmpty()
                         ? among(factor / 2 + 1, any -> true)
                         : factors.entrySet().stream()
                                 .flatMap(dcFactor ->
-                                        among(dcFactor.getValue() / 2 + 1, placement.in(dcFactor.getKey())).stream())
+                                        among(dcFactor.getValue() / 2 + 1, placement.inDatacenter(dcFactor.getKey()))
+                                                .stream())
                                 .toList();
         };
     }

@@ -34,11 +34,11 @@ public final class RingHealth implements RingObserver {
     private static final Duration DISK_RECOVERY = Duration.ofSeconds(10);
 
     /** The impacts that can fail the requests on a link. */
-    private static final Set<Impact> ON_LINKS =
+    private static final Set<Impact> LINK_IMPACTS =
             EnumSet.of(Impact.PARTITION, Impact.HOLD, Impact.LOSS, Impact.DELAY, Impact.BANDWIDTH, Impact.REORDER);
 
     /** The impacts that do not keep a ring from settling. A stopped node is known from its own timeline. */
-    private static final Set<Impact> HARMLESS =
+    private static final Set<Impact> HARMLESS_IMPACTS =
             EnumSet.of(Impact.NONE, Impact.STOPPED, Impact.CORRUPTION, Impact.STREAM_MESSAGES);
 
     private final RingInspector ring;
@@ -104,7 +104,7 @@ public final class RingHealth implements RingObserver {
     public boolean isSettledSince(Duration time) {
         var since = time.minus(SETTLING);
         return lastChange.compareTo(since) <= 0
-                && !faults.any(fault -> !HARMLESS.contains(fault.impact()) && isAfter(fault, since));
+                && !faults.any(fault -> !HARMLESS_IMPACTS.contains(fault.impact()) && lastedUntil(fault, since));
     }
 
     /** Returns whether the ring has been settled since the given time, with intact files and all running nodes in service. */
@@ -125,8 +125,8 @@ public final class RingHealth implements RingObserver {
     boolean isAffected(NodeId node, Duration since) {
         return faults.any(fault -> switch (fault.impact()) {
             case FILES -> fault.isOn(node);
-            case DISK -> fault.isOn(node) && isAfter(fault, since.minus(DISK_RECOVERY));
-            case PAUSED -> fault.isOn(node) && isAfter(fault, since);
+            case DISK -> fault.isOn(node) && lastedUntil(fault, since.minus(DISK_RECOVERY));
+            case PAUSED -> fault.isOn(node) && lastedUntil(fault, since);
             default -> false;
         });
     }
@@ -137,14 +137,14 @@ public final class RingHealth implements RingObserver {
             return true;
         }
         return !one.equals(other)
-                && faults.any(fault -> isOnLinks(fault) && isAfter(fault, since) && fault.isOn(one, other));
+                && faults.any(fault -> isOnLinks(fault) && lastedUntil(fault, since) && fault.isOn(one, other));
     }
 
     /** Returns whether a fault on one type of request, such as votes, has acted on a link at or after the given time. */
     boolean mayLoseVotes(NodeId one, NodeId other, Duration since) {
         return faults.any(fault -> fault.impact() == Impact.REQUEST_MESSAGES
                 && fault.hasMatched()
-                && isAfter(fault, since)
+                && lastedUntil(fault, since)
                 && fault.isOn(one, other));
     }
 
@@ -163,10 +163,16 @@ public final class RingHealth implements RingObserver {
      */
     boolean isSteady(NodeId one, NodeId other, Duration since) {
         return isLossless
-                && !faults.any(fault -> (isOnLinks(fault) || fault.impact() == Impact.PAUSED)
-                        && (usesGossip || fault.isOn(one, other) || isPaused(fault, one) || isPaused(fault, other))
-                        && isAfter(fault, since)
+                && !faults.any(fault -> affectsHeartbeats(fault, one, other)
+                        && lastedUntil(fault, since)
                         && !isCompleteSince(fault, since));
+    }
+
+    private boolean affectsHeartbeats(Period fault, NodeId one, NodeId other) {
+        if (!isOnLinks(fault) && fault.impact() != Impact.PAUSED) {
+            return false;
+        }
+        return usesGossip || fault.isOn(one, other) || isPaused(fault, one) || isPaused(fault, other);
     }
 
     private static boolean isPaused(Period fault, NodeId node) {
@@ -175,11 +181,11 @@ public final class RingHealth implements RingObserver {
 
     /** Lost membership messages mislead failure detectors as lost packets do. */
     private static boolean isOnLinks(Period fault) {
-        return ON_LINKS.contains(fault.impact())
+        return LINK_IMPACTS.contains(fault.impact())
                 || (fault.impact() == Impact.MEMBERSHIP_MESSAGES && fault.hasMatched());
     }
 
-    private static boolean isAfter(Period fault, Duration since) {
+    private static boolean lastedUntil(Period fault, Duration since) {
         return fault.ended().compareTo(since) >= 0;
     }
 

@@ -26,7 +26,7 @@ final class Speculations {
     private final RingInspector ring;
 
     /** The longest time that each coordinator has taken for a request with a partition read, in nanoseconds. */
-    private final Map<NodeId, Long> slowest = new HashMap<>();
+    private final Map<NodeId, Long> maxLatencyNanos = new HashMap<>();
 
     Speculations(RingInspector ring) {
         this.ring = ring;
@@ -34,7 +34,7 @@ final class Speculations {
 
     void ended(ObservedRequest call, NodeId coordinator, Duration latency) {
         if (call.kind() == RequestType.READ || call.kind().usesPaxos()) {
-            slowest.merge(coordinator, latency.toNanos(), Math::max);
+            maxLatencyNanos.merge(coordinator, latency.toNanos(), Math::max);
         }
     }
 
@@ -48,7 +48,7 @@ final class Speculations {
         var routing = settings.routing();
         long timeout = settings.readRequestTimeout().toNanos();
         boolean isBounded = routing.speculation() == ReadRouting.Speculation.BOUNDED;
-        long measured = isBounded ? 0 : (long) (ROUNDING * slowest.getOrDefault(coordinator, 0L));
+        long measured = isBounded ? 0 : (long) (ROUNDING * maxLatencyNanos.getOrDefault(coordinator, 0L));
         return coordinatorState
                 .schema()
                 .table(call.table())

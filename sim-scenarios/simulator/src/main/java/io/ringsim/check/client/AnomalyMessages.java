@@ -37,17 +37,17 @@ final class AnomalyMessages {
      *
      * @param expected the key's replicas
      */
-    static String tooFew(Attempt attempt, String key, List<NodeId> expected, int required, boolean afterwards) {
+    static String tooFew(Attempt attempt, String key, List<NodeId> expected, int required, boolean isFutureRing) {
         return client(attempt) + (attempt.request() instanceof Write ? " wrote " : " read ") + key
                 + describeRequest(attempt)
                 + "; " + names(attempt.replicas()) + " responded. But the level requires " + required
                 + " of the replicas"
-                + (afterwards ? " after the pending topology change: " : ": ") + names(expected);
+                + (isFutureRing ? " after the pending topology change: " : ": ") + names(expected);
     }
 
-    static String unrepaired(Attempt read, Found found, String key, NodeId behind) {
+    static String unrepaired(Attempt read, Found found, String key, NodeId staleReplica) {
         return client(read) + " read " + key + describeRequest(read) + " and found value " + found.value() + "; "
-                + names(found.replicas()) + " responded. But " + behind + " does not have that value at "
+                + names(found.replicas()) + " responded. But " + staleReplica + " does not have that value at "
                 + Amounts.timestamp(read.ended())
                 + ", although read repair must update all contacted replicas before the read returns";
     }
@@ -86,14 +86,14 @@ final class AnomalyMessages {
 
     /** Names the responding replicas that the coordinator of a write knew, but that had not acknowledged the write. */
     private static String describeDelivery(Attempt proof, Found found) {
-        var behind = found.replicas().stream()
+        var staleReplicas = found.replicas().stream()
                 .filter(replica -> proof.request() instanceof Write
                         && proof.wasKnownReplica(replica)
                         && !proof.replicas().contains(replica))
                 .toList();
-        return behind.isEmpty()
+        return staleReplicas.isEmpty()
                 ? ""
-                : " (" + proof.coordinator() + " should also have sent that to " + names(behind) + ")";
+                : " (" + proof.coordinator() + " should also have sent that to " + names(staleReplicas) + ")";
     }
 
     /** Formats a list of nodes: {@code n1, n2 and n3}. */

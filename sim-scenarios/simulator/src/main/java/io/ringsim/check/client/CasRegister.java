@@ -49,7 +49,7 @@ public final class CasRegister {
         private long value = EMPTY;
 
         /** Why the write cannot take effect, if it cannot. */
-        private @Nullable String excluded;
+        private @Nullable String exclusionReason;
 
         /** The serial request that found the register unchanged after this write had timed out, if any. */
         private @Nullable Request decidedBy;
@@ -63,13 +63,15 @@ public final class CasRegister {
         }
     }
 
-    /** The values that have taken effect, in order, with the request that first showed each. */
+    /** The values that have taken effect, in order. */
     private final List<Long> chain = new ArrayList<>(List.of(EMPTY));
 
-    private final Map<Long, Request> shownBy = new TreeMap<>();
+    /** The request whose response first showed each value of the chain. */
+    private final Map<Long, Request> firstReaders = new TreeMap<>();
+
     private final Map<Long, Integer> positions = new TreeMap<>(Collections.singletonMap(EMPTY, 0));
     private final Map<Long, Request> writes = new TreeMap<>();
-    private final List<Request> timedOut = new ArrayList<>();
+    private final List<Request> timedOutWrites = new ArrayList<>();
 
     /** Returns the newest value that a response has shown, or the value that many writes before it. */
     long value(int writesAgo) {
@@ -78,7 +80,7 @@ public final class CasRegister {
 
     /** Records the start of a serial read. */
     Request read(String name, RequestRef ref, int ringChanges) {
-        return new Request(name, ref, chain.size() - 1, List.copyOf(timedOut), ringChanges);
+        return new Request(name, ref, chain.size() - 1, List.copyOf(timedOutWrites), ringChanges);
     }
 
     /**
@@ -97,7 +99,8 @@ public final class CasRegister {
 
     /** Checks a write whose condition was met. */
     Optional<Violation> applied(Request write, int ringChanges) {
-        return show(write, write.value, ringChanges).map(violation -> after(write, "was applied", violation));
+        return extendChain(write, write.value, ringChanges)
+                .map(violation -> withOutcome(write, "was applied", violation));
     }
 
     /** Checks a write whose condition was not met by the current value. */
@@ -113,28 +116,29 @@ public final class CasRegister {
     /** Records that the coordinator has given up on a write whose proposal some replicas may have accepted. */
     void timedOut(Request write) {
         if (write.expected == value(0)) {
-            timedOut.add(write);
+            timedOutWrites.add(write);
         }
     }
 
     /** Checks the value that a serial read, or the condition of a write, found. */
     Optional<Violation> found(Request request, long value, int ringChanges) {
-        var contradiction = show(request, value, ringChanges).or(() -> stale(request.floor, value));
+        var contradiction = extendChain(request, value, ringChanges).or(() -> checkNotStale(request.floor, value));
         for (var write : request.undecided) {
             if (write.expected == value && write.decidedBy == null) {
                 write.decidedBy = request;
-                timedOut.remove(write);
+                timedOutWrites.remove(write);
             }
         }
-        return contradiction.map(violation -> after(request, "found " + text(value), violation));
+        return contradiction.map(violation -> withOutcome(request, "found " + text(value), violation));
     }
 
     /** Checks the value on which all replicas agree, which must include every write that a response has shown. */
     Optional<Violation> held(long value) {
-        return stale(chain.size() - 1, value).map(violation -> violation.prefixed("found " + text(value) + ", but "));
+        return checkNotStale(chain.size() - 1, value)
+                .map(violation -> violation.prefixed("found " + text(value) + ", but "));
     }
 
-    private Optional<Violation> stale(int floor, long value) {
+    private Optional<Violation> checkNotStale(int floor, long value) {
         if (positions.getOrDefault(value, floor) >= floor) {
             return Optional.empty();
         }
@@ -144,23 +148,23 @@ public final class CasRegister {
     }
 
     private Request firstToShow(long value) {
-        return Objects.requireNonNull(shownBy.get(value));
+        return Objects.requireNonNull(firstReaders.get(value));
     }
 
     private Optional<Violation> exclude(Request write, String outcome) {
-        write.excluded = outcome;
-        var reader = shownBy.get(write.value);
+        write.exclusionReason = outcome;
+        var reader = firstReaders.get(write.value);
         return reader == null
                 ? Optional.empty()
                 : violation("another request (" + reader.name + ") found its value", reader)
-                        .map(violation -> after(write, outcome, violation));
+                        .map(violation -> withOutcome(write, outcome, violation));
     }
 
     /**
      * Appends a value to the chain when a response first shows it. As in Cassandra, Paxos state is not streamed to new
      * replicas, so a timed-out write may be completed after a topology change even if a serial request had decided it.
      */
-    private Optional<Violation> show(Request request, long value, int ringChanges) {
+    private Optional<Violation> extendChain(Request request, long value, int ringChanges) {
         if (positions.containsKey(value)) {
             return Optional.empty();
         }
@@ -168,8 +172,8 @@ public final class CasRegister {
         if (write == null) {
             return Optional.of(Violation.of(ViolationKind.UNWRITTEN_VALUE_READ, "no client wrote that value"));
         }
-        if (write.excluded != null) {
-            return violation("the write of that value (" + write.name + ") " + write.excluded, write);
+        if (write.exclusionReason != null) {
+            return violation("the write of that value (" + write.name + ") " + write.exclusionReason, write);
         }
         if (write.decidedBy != null && write.ringChanges == ringChanges) {
             return violation(
@@ -187,8 +191,8 @@ public final class CasRegister {
         }
         positions.put(value, chain.size());
         chain.add(value);
-        shownBy.put(value, request);
-        timedOut.clear();
+        firstReaders.put(value, request);
+        timedOutWrites.clear();
         return Optional.empty();
     }
 
@@ -198,7 +202,7 @@ public final class CasRegister {
     }
 
     /** Adds the request that was checked, and its outcome, to the reason why that outcome is impossible. */
-    private static Violation after(Request checked, String outcome, Violation reason) {
+    private static Violation withOutcome(Request checked, String outcome, Violation reason) {
         var requests = new ArrayList<>(reason.requests());
         requests.add(0, checked.ref);
         return reason.prefixed(outcome + ", but ").withRequests(requests);

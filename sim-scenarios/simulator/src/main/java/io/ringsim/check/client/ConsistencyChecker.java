@@ -60,17 +60,21 @@ final class ConsistencyChecker {
         if (!(attempt.result() instanceof Found found)) {
             return Optional.empty();
         }
-        return register(attempt).read(attempt, found, floor).map(contradiction -> {
-            var proof = Optional.ofNullable(contradiction.missing()).map(Register.Guaranteed::proof);
-            var message = (isFinalRead ? "in the final read after the workload, " : "")
-                    + AnomalyMessages.of(
-                            attempt, found, keys.get(attempt.request().key()), contradiction);
-            var violation = Violation.of(contradiction.kind(), message, found.replicas())
-                    .withRequests(requests(attempt, proof.or(() -> Optional.ofNullable(contradiction.source()))));
-            return new Finding(
-                    Anomaly.ofMiss(violation, contradiction.exemption(), contradiction.isLoss()),
-                    proof.filter(missed -> missed.request() instanceof Write));
-        });
+        return register(attempt)
+                .read(attempt, found, floor)
+                .map(contradiction -> finding(attempt, found, contradiction, isFinalRead));
+    }
+
+    private Finding finding(Attempt read, Found found, Register.Contradiction contradiction, boolean isFinalRead) {
+        var proof = Optional.ofNullable(contradiction.missing()).map(Register.Guaranteed::proof);
+        var contradicted = proof.or(() -> Optional.ofNullable(contradiction.source()));
+        var message = (isFinalRead ? "in the final read after the workload, " : "")
+                + AnomalyMessages.of(read, found, keys.get(read.request().key()), contradiction);
+        var violation = Violation.of(contradiction.kind(), message, found.replicas())
+                .withRequests(requests(read, contradicted));
+        return new Finding(
+                Anomaly.ofMiss(violation, contradiction.exemption(), contradiction.isLoss()),
+                proof.filter(missed -> missed.request() instanceof Write));
     }
 
     /**

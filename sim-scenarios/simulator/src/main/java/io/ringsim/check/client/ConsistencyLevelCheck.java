@@ -61,24 +61,29 @@ final class ConsistencyLevelCheck {
             ringsAfter.clear();
             placements.clear();
         }
+
         if (attempt.result() instanceof Found) {
-            return check(attempt, key, view.ring(), false);
+            return checkInRing(attempt, key, view.ring(), false);
         }
-        return attempt.result() instanceof Acknowledged
-                ? check(attempt, key, view.ring(), false)
-                        .or(() -> ringsAfter.computeIfAbsent(view, futureRings).stream()
-                                .filter(after -> count(after, key) >= count(view.ring(), key))
-                                .flatMap(after -> check(attempt, key, after, true).stream())
-                                .findFirst())
-                : Optional.empty();
+        if (attempt.result() instanceof Acknowledged) {
+            return checkInRing(attempt, key, view.ring(), false).or(() -> checkInFutureRings(attempt, key, view));
+        }
+        return Optional.empty();
     }
 
-    private Optional<Violation> check(Attempt attempt, Key key, TokenRing ring, boolean afterwards) {
+    private Optional<Violation> checkInFutureRings(Attempt write, Key key, RingView view) {
+        return ringsAfter.computeIfAbsent(view, futureRings).stream()
+                .filter(futureRing -> replicaCount(futureRing, key) >= replicaCount(view.ring(), key))
+                .flatMap(futureRing -> checkInRing(write, key, futureRing, true).stream())
+                .findFirst();
+    }
+
+    private Optional<Violation> checkInRing(Attempt attempt, Key key, TokenRing ring, boolean isFutureRing) {
         for (var replicas : replicaGroups(attempt, ring, replicas(ring, key))) {
             int required = required(attempt.request().level(), replicas.size());
             if (attempt.replicas().stream().filter(replicas::contains).count() < required) {
                 var name = DataLocation.name(key);
-                var sentence = AnomalyMessages.tooFew(attempt, name, replicas, required, afterwards);
+                var sentence = AnomalyMessages.tooFew(attempt, name, replicas, required, isFutureRing);
                 var violation = Violation.of(ViolationKind.TOO_FEW_REPLICAS, sentence, attempt.coordinator())
                         .withRequests(List.of(attempt.ref()));
                 return Optional.of(violation);
@@ -91,7 +96,7 @@ final class ConsistencyLevelCheck {
      * Counts a key's replicas. A change that reduces them is not checked: reads then contact a larger fraction, so
      * writes need not.
      */
-    private int count(TokenRing ring, Key key) {
+    private int replicaCount(TokenRing ring, Key key) {
         return replicas(ring, key).size();
     }
 
@@ -101,11 +106,11 @@ final class ConsistencyLevelCheck {
         return switch (attempt.request().level()) {
             case ONE, TWO, THREE, QUORUM, ALL -> List.of(replicas);
             case LOCAL_ONE, LOCAL_QUORUM ->
-                countsDatacenters ? List.of(in(attempt.datacenter(), ring, replicas)) : List.of();
+                countsDatacenters ? List.of(replicasIn(attempt.datacenter(), ring, replicas)) : List.of();
             case EACH_QUORUM ->
                 countsDatacenters
                         ? ring.datacenters().stream()
-                                .map(datacenter -> in(datacenter, ring, replicas))
+                                .map(datacenter -> replicasIn(datacenter, ring, replicas))
                                 .filter(localReplicas -> !localReplicas.isEmpty())
                                 .toList()
                         : List.of(replicas);
@@ -113,7 +118,7 @@ final class ConsistencyLevelCheck {
         };
     }
 
-    private static List<NodeId> in(String datacenter, TokenRing ring, List<NodeId> replicas) {
+    private static List<NodeId> replicasIn(String datacenter, TokenRing ring, List<NodeId> replicas) {
         return replicas.stream()
                 .filter(replica -> ring.location(replica).datacenter().equals(datacenter))
                 .toList();

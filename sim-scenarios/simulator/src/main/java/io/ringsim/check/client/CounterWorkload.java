@@ -100,12 +100,12 @@ final class CounterWorkload implements SideWorkload {
         return switch (type) {
             case CONDITIONAL -> register.write(name, request);
             case SERIAL_READ -> register.read(name, request);
-            case COUNTER -> count(level);
+            case COUNTER -> increment(level);
             default -> readCounter(name, request, level);
         };
     }
 
-    private Ask count(ConsistencyLevel level) {
+    private Ask increment(ConsistencyLevel level) {
         int resumesBefore = resumes;
         var row = Row.of(COUNTER, Cell.live(COLUMN, 0, Bytes.ofLong(1)));
         var increment = Mutation.of(workload.table(), Partition.of(key, row));
@@ -121,28 +121,34 @@ final class CounterWorkload implements SideWorkload {
 
     private Ask readCounter(String name, RequestRef request, ConsistencyLevel level) {
         int resumesBefore = resumes;
-        long due = counter.counted();
+        long acknowledgedBefore = counter.counted();
         var query = PartitionQuery.named(workload.table(), key, List.of(COUNTER));
         return new Ask(replyTo -> new ClientCommand.Read(query, level, replyTo), outcome -> {
             long count = sum(((ReadOutcome.Found) outcome).partition());
-            var violation = counter.foundCount(count, due);
+            var violation = counter.foundCount(count, acknowledgedBefore);
             if (violation.isPresent() && resumes == resumesBefore) {
                 var named = violation.get().prefixed(name + ", ").withRequests(List.of(request));
-                checks.reportCounter(partitions.get(0), named, counter, count, due, Optional.of(request));
+                checks.reportCounter(
+                        partitions.get(0), named, counter, count, acknowledgedBefore, Optional.of(request));
             }
             return Done.INSTANCE;
         });
     }
 
-    private void resume(PartitionId partition, Partition held) {
+    private void resume(PartitionId partition, Partition agreedCopy) {
         resumes++;
         var name = checks.inspectionOf(partition);
-        long due = counter.counted();
-        register.resume(held)
+        long acknowledgedBefore = counter.counted();
+        register.resume(agreedCopy)
                 .ifPresent(lost -> checks.reportRegister(partition, lost.prefixed(name), Optional.empty()));
-        counter.resume(sum(held))
+        counter.resume(sum(agreedCopy))
                 .ifPresent(lost -> checks.reportCounter(
-                        partition, lost.prefixed(name), counter, sum(held), due, Optional.empty()));
+                        partition,
+                        lost.prefixed(name),
+                        counter,
+                        sum(agreedCopy),
+                        acknowledgedBefore,
+                        Optional.empty()));
     }
 
     /** Returns the sum of the counter's shards. */

@@ -23,22 +23,22 @@ final class QueueRows {
      */
     record Write(RequestRef request, Duration acknowledged, long timestamp) {}
 
-    private final NavigableSet<Long> present = new TreeSet<>();
-    private final NavigableSet<Long> taken = new TreeSet<>();
+    private final NavigableSet<Long> presentRows = new TreeSet<>();
+    private final NavigableSet<Long> deletedRows = new TreeSet<>();
 
     /** The last acknowledged insertion or deletion of each row. */
     private final Map<Long, Write> writes = new TreeMap<>();
 
-    private long last;
+    private long lastRow;
 
     /** Returns the number of the next row to insert. Until {@link #wasPut}, a read may or may not return the row. */
     long put() {
-        return ++last;
+        return ++lastRow;
     }
 
     void wasPut(long row, Write write) {
         writes.put(row, write);
-        present.add(row);
+        presentRows.add(row);
     }
 
     /**
@@ -46,40 +46,40 @@ final class QueueRows {
      * return the row.
      */
     long take() {
-        long row = present.first();
-        present.remove(row);
+        long row = presentRows.first();
+        presentRows.remove(row);
         return row;
     }
 
     void wasTaken(long row, Write write) {
         writes.put(row, write);
-        taken.add(row);
+        deletedRows.add(row);
     }
 
     /** Returns the number of rows that are guaranteed to exist. */
     int size() {
-        return present.size();
+        return presentRows.size();
     }
 
     /** Continues from the rows that the replicas hold, and returns the violation if they lack a write. */
     Optional<Contradiction> resume(List<Long> rows) {
         var violation = read(rows);
-        present.retainAll(rows);
-        rows.forEach(taken::remove);
+        presentRows.retainAll(rows);
+        rows.forEach(deletedRows::remove);
         return violation;
     }
 
     /** Checks the rows from all pages of a read, and returns the violation, if any. */
     Optional<Contradiction> read(List<Long> rows) {
-        var seen = new TreeSet<Long>();
+        var returnedRows = new TreeSet<Long>();
         for (long row : rows) {
-            if (row < 1 || row > last || !seen.add(row)) {
+            if (row < 1 || row > lastRow || !returnedRows.add(row)) {
                 return violation(
                         ViolationKind.UNWRITTEN_VALUE_READ,
                         rows,
                         row,
                         "row " + row + " was returned more often than it was inserted");
-            } else if (taken.contains(row)) {
+            } else if (deletedRows.contains(row)) {
                 return violation(
                         ViolationKind.DELETED_VALUE_RETURNED,
                         rows,
@@ -87,8 +87,8 @@ final class QueueRows {
                         "the deletion of row " + row + " had been acknowledged");
             }
         }
-        return present.stream()
-                .filter(row -> !seen.contains(row))
+        return presentRows.stream()
+                .filter(row -> !returnedRows.contains(row))
                 .findFirst()
                 .flatMap(row -> violation(
                         ViolationKind.STALE_READ, rows, row, "the write of row " + row + " had been acknowledged"));

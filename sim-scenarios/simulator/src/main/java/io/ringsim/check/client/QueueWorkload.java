@@ -44,14 +44,18 @@ import java.util.stream.IntStream;
  */
 final class QueueWorkload implements SideWorkload {
     private static final int QUEUES = 4;
-    private static final double READS = 0.03;
+    private static final double READ_PROBABILITY = 0.03;
     /** A queue of this length is as likely to grow as to shrink. */
-    private static final int LENGTH = 8;
+    private static final int BALANCED_LENGTH = 8;
 
     private static final int PAGE_MAX = 4;
     private static final Bytes COLUMN = Bytes.utf8("value");
     static final String ROW = "queued ";
     private static final long ROW_MAX = 999_999_999;
+
+    private static final String FORWARDS = "forwards";
+    private static final String BACKWARDS = "backwards";
+    private static final String AS_RANGE = "as a range";
 
     private record Queue(Key key, QueueRows rows) {}
 
@@ -61,7 +65,7 @@ final class QueueWorkload implements SideWorkload {
      * @param description a description of the query, for messages
      * @param rows the rows of the pages received so far
      */
-    private record Reading(Queue queue, NodeId through, String description, Duration began, List<Long> rows) {}
+    private record PagedRead(Queue queue, NodeId coordinator, String description, Duration began, List<Long> rows) {}
 
     private final Workload workload;
     private final Partitioner partitioner;
@@ -109,7 +113,7 @@ final class QueueWorkload implements SideWorkload {
 
     @Override
     public RequestType nextType() {
-        return random.withProbability(READS) ? RequestType.READ : RequestType.WRITE;
+        return random.withProbability(READ_PROBABILITY) ? RequestType.READ : RequestType.WRITE;
     }
 
     @Override
@@ -118,10 +122,10 @@ final class QueueWorkload implements SideWorkload {
     }
 
     @Override
-    public Ask next(RequestType type, Key partition, int client, NodeId through, Duration now) {
+    public Ask next(RequestType type, Key partition, int client, NodeId coordinator, Duration now) {
         checks.resume(partitions, this::resume);
         var queue = queueOf(partition);
-        return type.isRead() ? read(queue, through, now) : write(queue, new RequestRef(through, now));
+        return type.isRead() ? read(queue, coordinator, now) : write(queue, new RequestRef(coordinator, now));
     }
 
     private void resume(PartitionId partition, Partition held) {
@@ -140,7 +144,7 @@ final class QueueWorkload implements SideWorkload {
     private Ask write(Queue queue, RequestRef request) {
         timestamp = Math.max(timestamp + 1, ChronoUnit.MICROS.between(Instant.EPOCH, clock.instant()));
         var rows = queue.rows();
-        boolean isPut = random.nextInt(2 * LENGTH) >= rows.size();
+        boolean isPut = random.nextInt(2 * BALANCED_LENGTH) >= rows.size();
         long number = isPut ? rows.put() : rows.take();
         long writeTimestamp = timestamp;
         var row = isPut
@@ -158,53 +162,54 @@ final class QueueWorkload implements SideWorkload {
         });
     }
 
-    private Ask read(Queue queue, NodeId through, Duration now) {
+    private Ask read(Queue queue, NodeId coordinator, Duration now) {
         int page = 1 + random.nextInt(PAGE_MAX);
-        var way = random.pick(List.of("forwards", "backwards", "as a range"));
-        var reading = new Reading(queue, through, way + " in pages of " + page, now, new ArrayList<>());
-        if (!way.equals("as a range")) {
-            return readRows(reading, between(0, ROW_MAX), way.equals("backwards"), page);
+        var direction = random.pick(List.of(FORWARDS, BACKWARDS, AS_RANGE));
+        var pagedRead = new PagedRead(queue, coordinator, direction + " in pages of " + page, now, new ArrayList<>());
+        if (!direction.equals(AS_RANGE)) {
+            return readRows(pagedRead, between(0, ROW_MAX), direction.equals(BACKWARDS), page);
         }
         var range = new TokenRange(partitioner.minimum(), queue.key().token());
         var slices = List.of(between(0, ROW_MAX));
         return readRange(
-                reading,
+                pagedRead,
                 new RangeQuery(workload.table(), range, Optional.empty(), slices, List.of(), Integer.MAX_VALUE, page));
     }
 
-    private Ask readRows(Reading reading, Slice left, boolean isBackwards, int page) {
+    private Ask readRows(PagedRead pagedRead, Slice remainingRows, boolean isBackwards, int page) {
         var query = new PartitionQuery(
-                workload.table(), reading.queue().key(), List.of(left), List.of(), isBackwards, page);
+                workload.table(), pagedRead.queue().key(), List.of(remainingRows), List.of(), isBackwards, page);
         return new Ask(replyTo -> new ClientCommand.Read(query, ConsistencyLevel.QUORUM, replyTo), outcome -> {
             var rows = numbers(((ReadOutcome.Found) outcome).partition());
             rows.sort(isBackwards ? Comparator.reverseOrder() : Comparator.naturalOrder());
-            reading.rows().addAll(rows);
+            pagedRead.rows().addAll(rows);
             if (rows.size() < page) {
-                return check(reading);
+                return check(pagedRead);
             }
             long last = rows.get(rows.size() - 1);
             return readRows(
-                    reading, isBackwards ? between(0, last - 1) : between(last + 1, ROW_MAX), isBackwards, page);
+                    pagedRead, isBackwards ? between(0, last - 1) : between(last + 1, ROW_MAX), isBackwards, page);
         });
     }
 
-    private Ask readRange(Reading reading, RangeQuery query) {
+    private Ask readRange(PagedRead pagedRead, RangeQuery query) {
         return new Ask(replyTo -> new ClientCommand.ReadRange(query, ConsistencyLevel.QUORUM, replyTo), outcome -> {
             var page = (ReadOutcome.Page) outcome;
             page.partitions().stream()
-                    .filter(partition -> partition.key().equals(reading.queue().key()))
-                    .forEach(partition -> reading.rows().addAll(numbers(partition)));
-            return page.next().<Step>map(next -> readRange(reading, next)).orElseGet(() -> check(reading));
+                    .filter(partition ->
+                            partition.key().equals(pagedRead.queue().key()))
+                    .forEach(partition -> pagedRead.rows().addAll(numbers(partition)));
+            return page.next().<Step>map(next -> readRange(pagedRead, next)).orElseGet(() -> check(pagedRead));
         });
     }
 
-    private Step check(Reading reading) {
-        var key = reading.queue().key();
-        reading.queue().rows().read(reading.rows()).ifPresent(contradiction -> {
-            var read = Optional.of(new RequestRef(reading.through(), reading.began()));
+    private Step check(PagedRead pagedRead) {
+        var key = pagedRead.queue().key();
+        pagedRead.queue().rows().read(pagedRead.rows()).ifPresent(contradiction -> {
+            var read = Optional.of(new RequestRef(pagedRead.coordinator(), pagedRead.began()));
             var context =
-                    "a client read " + DataLocation.name(key) + " " + reading.description() + ", at QUORUM through "
-                            + reading.through() + " at " + Amounts.timestamp(reading.began()) + ", and ";
+                    "a client read " + DataLocation.name(key) + " " + pagedRead.description() + ", at QUORUM through "
+                            + pagedRead.coordinator() + " at " + Amounts.timestamp(pagedRead.began()) + ", and ";
             checks.report(new PartitionId(workload.table(), key), contradiction.in(context, read), read);
         });
         return Done.INSTANCE;

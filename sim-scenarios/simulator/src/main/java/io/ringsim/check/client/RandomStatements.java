@@ -41,10 +41,10 @@ final class RandomStatements {
     private static final int VALUES = 3;
 
     private static final int TTL_SECONDS_MAX = 30;
-    private static final double EXPIRING = 0.3;
+    private static final double TTL_PROBABILITY = 0.3;
 
     /** The probability that a query has each optional clause. */
-    private static final double CLAUSE = 0.25;
+    private static final double CLAUSE_PROBABILITY = 0.25;
 
     /** The number of consecutive timestamps from which a write picks one, so that older data also arrives later. */
     private static final int TIMESTAMP_WINDOW = 4;
@@ -62,7 +62,7 @@ final class RandomStatements {
 
     RandomStatements(TableId table, Duration gcGrace, Randomness random) {
         this.gcGrace = gcGrace;
-        this.defaultTtl = Duration.ofSeconds(random.withProbability(EXPIRING) ? ttlSeconds(random) : 0);
+        this.defaultTtl = Duration.ofSeconds(random.withProbability(TTL_PROBABILITY) ? ttlSeconds(random) : 0);
         // A write that is older than a purged tombstone would rightly be visible.
         this.timestampWindow = gcGrace.compareTo(TableOptions.defaults().gcGrace()) < 0 ? 1 : TIMESTAMP_WINDOW;
         this.table = TableRequests.quoted(table);
@@ -81,13 +81,8 @@ final class RandomStatements {
     }
 
     Write write(Key key, Duration now) {
-        while (timestamps.size() < timestampWindow) {
-            lastTimestamp += TIMESTAMP_STEP;
-            timestamps.add(lastTimestamp);
-        }
-        long timestamp = timestamps.remove(random.nextInt(timestampWindow));
-        var ttl = random.withProbability(EXPIRING) ? Duration.ofSeconds(ttlSeconds(random)) : Duration.ZERO;
-        ttl = random.withProbability(EXPIRING) ? defaultTtl : ttl;
+        long timestamp = nextTimestamp();
+        var ttl = nextTtl();
         var using = " USING TIMESTAMP " + timestamp;
         var usingTtl = using + (ttl.equals(defaultTtl) ? "" : " AND TTL " + ttl.toSeconds());
         int id = upTo(ROWS);
@@ -95,6 +90,8 @@ final class RandomStatements {
         var column = random.pick(Column.SELECTED);
         var partition = " WHERE key = " + literal(key);
         var cell = column == Column.OWNER ? partition : partition + " AND id = " + id;
+
+        // The number of cases is the weight of each kind of statement.
         var values = new LinkedHashMap<Cell, Integer>();
         var cql = switch (random.nextInt(16)) {
             case 0, 1, 2, 3, 4 -> {
@@ -131,6 +128,20 @@ final class RandomStatements {
         return new Write(cql, key, timestamp, values, ttl, now);
     }
 
+    private long nextTimestamp() {
+        while (timestamps.size() < timestampWindow) {
+            lastTimestamp += TIMESTAMP_STEP;
+            timestamps.add(lastTimestamp);
+        }
+        return timestamps.remove(random.nextInt(timestampWindow));
+    }
+
+    private Duration nextTtl() {
+        var explicitTtl =
+                random.withProbability(TTL_PROBABILITY) ? Duration.ofSeconds(ttlSeconds(random)) : Duration.ZERO;
+        return random.withProbability(TTL_PROBABILITY) ? defaultTtl : explicitTtl;
+    }
+
     private static void clear(Map<Cell, Integer> values, Key key, int first, int last) {
         for (int id = first; id <= last; id++) {
             for (var column : Column.REGULAR) {
@@ -147,14 +158,14 @@ final class RandomStatements {
     /** Returns a query of all partitions, given in token order. Most are restricted by a column that may be indexed. */
     Select scan(List<Key> keys) {
         var filter = Optional.of(new Filter(random.pick(Column.SELECTED), upTo(VALUES)))
-                .filter(any -> !random.withProbability(CLAUSE));
+                .filter(any -> !random.withProbability(CLAUSE_PROBABILITY));
         var relations = filter.stream().map(wanted -> wanted.column() + " = " + wanted.value());
         return select(keys, relations.toList(), filter, false);
     }
 
     private Select select(List<Key> keys, List<String> relations, Optional<Filter> filter, boolean isReversed) {
         var where = new ArrayList<>(relations);
-        boolean isSlice = random.withProbability(CLAUSE);
+        boolean isSlice = random.withProbability(CLAUSE_PROBABILITY);
         int first = isSlice ? upTo(ROWS) : 1;
         int last = isSlice ? first + random.nextInt(2) : ROWS;
         if (isSlice) {
@@ -172,12 +183,13 @@ final class RandomStatements {
                 + (isReversed ? " ORDER BY id DESC" : "")
                 + (query.perPartition() == Integer.MAX_VALUE ? "" : " PER PARTITION LIMIT " + query.perPartition())
                 + (query.limit() == Integer.MAX_VALUE ? "" : " LIMIT " + query.limit());
-        return new Select(cql + " ALLOW FILTERING", query); // so that the query is valid while its index is dropped
+        // ALLOW FILTERING keeps the query valid while its index is dropped.
+        return new Select(cql + " ALLOW FILTERING", query);
     }
 
     /** Returns a limit or a page size: a few rows, or all. */
     int limit() {
-        return random.withProbability(CLAUSE) ? upTo(ROWS) : Integer.MAX_VALUE;
+        return random.withProbability(CLAUSE_PROBABILITY) ? upTo(ROWS) : Integer.MAX_VALUE;
     }
 
     private int upTo(int max) {

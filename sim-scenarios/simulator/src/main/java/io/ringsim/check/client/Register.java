@@ -83,17 +83,17 @@ public final class Register {
     private record Miss(Version version, boolean isExempt) {}
 
     /** A version and its most informative write attempt: the successful one, or else the last. */
-    private static final class Written {
+    private static final class VersionWrites {
         private final Version version;
         private Attempt attempt;
         private boolean isSent;
 
-        private Written(Version version, Attempt first) {
+        private VersionWrites(Version version, Attempt first) {
             this.version = version;
             this.attempt = first;
         }
 
-        private void take(Attempt next) {
+        private void addAttempt(Attempt next) {
             isSent |= attempt.result() instanceof Indeterminate || attempt.result() == ClientTimeout.INSTANCE;
             if (!(attempt.result() instanceof Acknowledged)) {
                 attempt = next;
@@ -105,11 +105,11 @@ public final class Register {
         }
     }
 
-    private final Map<Long, Written> written = new TreeMap<>();
+    private final Map<Long, VersionWrites> writesByValue = new TreeMap<>();
     private final NavigableSet<Version> deletions = new TreeSet<>();
-    private final Map<Reach, Guaranteed> guaranteed = new LinkedHashMap<>();
-    private final Set<Miss> reported = new HashSet<>();
-    private final Set<Version> lost = new HashSet<>();
+    private final Map<Reach, Guaranteed> guarantees = new LinkedHashMap<>();
+    private final Set<Miss> reportedMisses = new HashSet<>();
+    private final Set<Version> lostVersions = new HashSet<>();
     private final Supplier<ReplicaOverlap> latestOverlap;
     private final Losses losses;
 
@@ -120,24 +120,24 @@ public final class Register {
 
     /** Records the start or end of a write. Its value may be read as soon as the write has started. */
     void write(Version version, Attempt attempt) {
-        var versionWrites = written.computeIfAbsent(version.number(), any -> new Written(version, attempt));
-        versionWrites.take(attempt);
+        var versionWrites = writesByValue.computeIfAbsent(version.number(), any -> new VersionWrites(version, attempt));
+        versionWrites.addAttempt(attempt);
         if (version.isDeletion() && versionWrites.mayBeRead()) {
             deletions.add(version);
         } else {
             deletions.remove(version);
         }
         if (attempt.result() instanceof Acknowledged) {
-            know(version, attempt);
+            addGuarantee(version, attempt);
         }
     }
 
     /** A guarantee that a loss has weakened gives way to a new one, even of an older version. */
-    private void know(Version version, Attempt proof) {
+    private void addGuarantee(Version version, Attempt proof) {
         var reach = reach(proof);
-        var before = guaranteed.get(reach);
+        var before = guarantees.get(reach);
         if (before == null || version.compareTo(before.version()) > 0 || losses.mayHaveLostCopy(before)) {
-            guaranteed.put(reach, new Guaranteed(version, proof));
+            guarantees.put(reach, new Guaranteed(version, proof));
         }
     }
 
@@ -149,7 +149,7 @@ public final class Register {
     List<Guaranteed> floor(Attempt read) {
         var floor = new ArrayList<Guaranteed>();
         var overlap = latestOverlap.get();
-        guaranteed.forEach((reach, guarantee) -> {
+        guarantees.forEach((reach, guarantee) -> {
             if (overlap.of(reach, reach(read)) > 0) {
                 floor.add(guarantee);
             }
@@ -159,43 +159,47 @@ public final class Register {
 
     /** Checks that a finished read returned no version below its floor. */
     Optional<Contradiction> read(Attempt read, Found found, List<Guaranteed> floor) {
-        var source = written.get(found.value());
+        var source = writesByValue.get(found.value());
         if (source == null && found.value() != Found.NOTHING) {
             return Contradiction.of(ViolationKind.UNWRITTEN_VALUE_READ, null);
         }
         if (source != null && !source.mayBeRead()) {
             return Contradiction.of(ViolationKind.REJECTED_WRITE_READ, source.attempt);
         }
-        var seen = source == null ? null : source.version;
-        if (seen != null) {
-            know(seen, read);
+        var returnedVersion = source == null ? null : source.version;
+        if (returnedVersion != null) {
+            addGuarantee(returnedVersion, read);
         }
         var missing = floor.stream()
-                .filter(guarantee -> isOlder(seen, guarantee.version()))
+                .filter(guarantee -> isOlder(returnedVersion, guarantee.version()))
                 .sorted(Comparator.comparing(Guaranteed::version).reversed())
                 .toList();
         if (missing.isEmpty()) {
             return Optional.empty();
         }
-        return miss(read, source == null ? null : source.attempt, missing);
+        return reportMiss(read, source == null ? null : source.attempt, missing);
     }
 
     /**
      * Reports the newest missing version that no rule excuses, or else the newest. A version is reported again only if it
      * has lost its exemption, or its last copy.
      */
-    private Optional<Contradiction> miss(Attempt read, @Nullable Attempt source, List<Guaranteed> newestFirst) {
+    private Optional<Contradiction> reportMiss(Attempt read, @Nullable Attempt source, List<Guaranteed> newestFirst) {
         var missing = newestFirst.stream()
                 .filter(guarantee -> exemption(guarantee, read).isEmpty())
                 .findFirst()
                 .orElse(newestFirst.get(0));
         var version = missing.version();
         var exemption = exemption(missing, read);
-        boolean isNew = reported.add(new Miss(version, exemption.isPresent()));
+        boolean isNew = reportedMisses.add(new Miss(version, exemption.isPresent()));
         // A failed write may vanish after a read has returned it.
         boolean isOwed =
                 exemption.isEmpty() || writeOf(version.number()).orElseThrow().result() instanceof Acknowledged;
-        boolean isNewLoss = isOwed && !lost.contains(version) && !losses.isOnAnyReplica(missing) && lost.add(version);
+        boolean isNewLoss = isOwed && !lostVersions.contains(version) && !losses.isOnAnyReplica(missing);
+        if (isNewLoss) {
+            lostVersions.add(version);
+        }
+
         var kind = version.isDeletion() ? ViolationKind.DELETED_VALUE_RETURNED : ViolationKind.STALE_READ;
         return isNew || isNewLoss
                 ? Optional.of(new Contradiction(kind, source, missing, exemption, isNewLoss))
@@ -203,7 +207,7 @@ public final class Register {
     }
 
     private Optional<Exemption> exemption(Guaranteed guarantee, Attempt read) {
-        var write = requireNonNull(written.get(guarantee.version().number())).attempt;
+        var write = requireNonNull(writesByValue.get(guarantee.version().number())).attempt;
         return ReadRules.staleView(guarantee.proof(), read)
                 .or(() -> losses.failedWrite(write, guarantee.proof(), read))
                 .or(() -> losses.mayMiss(guarantee, read));
@@ -211,13 +215,13 @@ public final class Register {
 
     /** Returns the write of a value, if there is one. */
     Optional<Attempt> writeOf(long value) {
-        return Optional.ofNullable(written.get(value)).map(source -> source.attempt);
+        return Optional.ofNullable(writesByValue.get(value)).map(source -> source.attempt);
     }
 
     /** Returns whether the value that a replica holds is older than the value that a read found. */
     boolean isBehind(long held, long returned) {
-        var wanted = written.get(returned);
-        var stored = written.get(held);
+        var wanted = writesByValue.get(returned);
+        var stored = writesByValue.get(held);
         return wanted != null && isOlder(stored == null ? null : stored.version, wanted.version);
     }
 
@@ -225,13 +229,13 @@ public final class Register {
      * Returns whether the seen version is older than the given one. An absent value is not older if a deletion at least
      * as new may have been applied.
      */
-    private boolean isOlder(@Nullable Version seen, Version version) {
-        return seen == null ? deletions.ceiling(version) == null : seen.compareTo(version) < 0;
+    private boolean isOlder(@Nullable Version returnedVersion, Version version) {
+        return returnedVersion == null ? deletions.ceiling(version) == null : returnedVersion.compareTo(version) < 0;
     }
 
     /** Returns whether a read has already shown the version to be lost, or a deletion may have left no trace of it. */
     boolean isLostOrDeleted(Version version) {
-        return lost.contains(version) || mayBeDeleted(version);
+        return lostVersions.contains(version) || mayBeDeleted(version);
     }
 
     boolean mayBeDeleted(Version version) {

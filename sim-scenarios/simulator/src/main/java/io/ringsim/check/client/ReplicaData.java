@@ -61,8 +61,12 @@ public final class ReplicaData {
      */
     private record Requirement(Supplier<String> reason, Supplier<Optional<Exemption>> exemption) {}
 
+    /** An acknowledged write that a replica lacks. */
+    private record MissingWrite(
+            Attempt write, NodeId replica, StoredData stored, Requirement requirement, Optional<Exemption> exemption) {}
+
     /** A key on one replica. */
-    private record Place(NodeId replica, int key) {}
+    private record KeyOnReplica(NodeId replica, int key) {}
 
     /**
      * The data that a replica has for a key.
@@ -83,21 +87,21 @@ public final class ReplicaData {
     private final TokenRing latest;
     private final ReplicationStrategy replication;
     private final ReplicaRules rules;
-    private final RegisterWrites forRules;
+    private final RegisterWrites registerWrites;
     private final Map<Long, Write> writes = new TreeMap<>();
     private final Map<Integer, NavigableSet<Version>> deletions = new TreeMap<>();
     private final Map<Integer, List<NodeId>> replicas = new TreeMap<>();
     /** The cached disk reads. An entry is empty if the disk cannot be inspected. */
-    private final Map<Place, Optional<StoredData>> seen = new HashMap<>();
+    private final Map<KeyOnReplica, Optional<StoredData>> diskReads = new HashMap<>();
 
-    ReplicaData(RunHistory run, RunningWorkload clients, RegisterWrites forRules) {
+    ReplicaData(RunHistory run, RunningWorkload clients, RegisterWrites registerWrites) {
         this.ring = run.ring();
         this.members = RingInvariants.referenceView(ring).map(RingView::ring);
         this.latest = run.rings().latest();
         this.replication =
                 run.rings().replications().latest(clients.table().table().keyspace());
         this.rules = new ReplicaRules(run);
-        this.forRules = forRules;
+        this.registerWrites = registerWrites;
         this.clients = clients;
         this.history = clients.history();
         for (var attempt : history.attempts()) {
@@ -115,17 +119,17 @@ public final class ReplicaData {
     /** Finds replicas that lack an acknowledged write although nothing prevented its delivery. */
     public CheckResult missed() {
         String expiry = hintExpiry();
-        return lacking(
+        return findMissingWrites(
                 ViolationKind.WRITE_NOT_DELIVERED,
                 (write, replica) -> Optional.of(new Requirement(
-                        () -> (write.replicas().isEmpty()
-                                        ? "only a hint had it"
-                                        : write.replicas() + " acknowledged it")
-                                + expiry
-                                + rules.hazard(forRules.stored(write), replica)
-                                        .map(cause -> "; " + cause)
-                                        .orElse(""),
-                        () -> rules.mayHaveMissed(forRules.stored(write), replica))));
+                        () -> describeDelivery(write, replica, expiry),
+                        () -> rules.mayHaveMissed(registerWrites.stored(write), replica))));
+    }
+
+    private String describeDelivery(Attempt write, NodeId replica, String hintExpiry) {
+        var receivers = write.replicas().isEmpty() ? "only a hint had it" : write.replicas() + " acknowledged it";
+        var hazard = rules.hazard(registerWrites.stored(write), replica);
+        return receivers + hintExpiry + hazard.map(cause -> "; " + cause).orElse("");
     }
 
     /** Describes the hints that have expired, if any. Expiry exempts no write: the replica is stale until a repair. */
@@ -144,12 +148,12 @@ public final class ReplicaData {
 
     /** Finds replicas that lack a write that they acknowledged. */
     public CheckResult dropped() {
-        return lacking(
+        return findMissingWrites(
                 ViolationKind.WRITE_NOT_DURABLE,
-                (write, replica) -> forRules.isAcknowledgedBy(write, replica)
+                (write, replica) -> registerWrites.isAcknowledgedBy(write, replica)
                         ? Optional.of(new Requirement(
                                 () -> "this replica had acknowledged the write",
-                                () -> rules.mayHaveLost(forRules.stored(write), replica)))
+                                () -> rules.mayHaveLost(registerWrites.stored(write), replica)))
                         : Optional.empty());
     }
 
@@ -160,7 +164,7 @@ public final class ReplicaData {
         if (repairs.isEmpty()) {
             return new CheckTally().result();
         }
-        return lacking(ViolationKind.WRITE_NOT_REPAIRED, (write, replica) -> {
+        return findMissingWrites(ViolationKind.WRITE_NOT_REPAIRED, (write, replica) -> {
             var later = repairs.stream()
                     .filter(repair -> replicas(write.request().key()).contains(repair.node())
                             && repair.started().compareTo(write.ended()) > 0)
@@ -172,7 +176,7 @@ public final class ReplicaData {
     /** Returns the requirement of the first repair that no rule excuses, or else of the last one. */
     private Requirement afterRepairs(Attempt write, NodeId replica, List<TrackedOperation> repairs) {
         Function<TrackedOperation, Optional<Exemption>> exemption =
-                repair -> rules.mayBeUnrepaired(forRules.stored(write), replica, repair);
+                repair -> rules.mayBeUnrepaired(registerWrites.stored(write), replica, repair);
         Supplier<TrackedOperation> decisive = () -> repairs.stream()
                 .filter(repair -> exemption.apply(repair).isEmpty())
                 .findFirst()
@@ -202,12 +206,7 @@ public final class ReplicaData {
         var disk = (RowsNodeDisk) node.disk();
         var snapshot = disk.snapshot(name);
         if (snapshot.isEmpty()) {
-            boolean mayBeGone = !request.ttl().isZero()
-                    || node.hasLostDisk()
-                    || ring.operations().stream()
-                            .anyMatch(other -> other.node().equals(node.id())
-                                    && (other.is(ClearSnapshot.class) || other.is(Replace.class)));
-            if (mayBeGone) {
+            if (mayBeGone(request)) {
                 tally.skip("a snapshot was cleared, has expired, or was on a lost disk");
             } else {
                 tally.violation(
@@ -215,6 +214,7 @@ public final class ReplicaData {
             }
             return;
         }
+
         var table = clients.table();
         var owned = Coverage.of(snapshot.get().spec().ranges().stream()
                 .filter(keyspaceRanges ->
@@ -222,26 +222,38 @@ public final class ReplicaData {
                 .flatMap(keyspaceRanges -> keyspaceRanges.ranges().stream())
                 .toList());
         for (var attempt : history.attempts()) {
-            if (attempt.request() instanceof Write write
-                    && attempt.result() instanceof Acknowledged
-                    && attempt.ended().compareTo(started) < 0
-                    && forRules.isAcknowledgedBy(attempt, node.id())
-                    && owned.contains(table.keys().get(write.key()).token())) {
-                tally.examined(1);
-                var held = stored(
-                        disk.read(snapshot.get(), table.table(), table.keys().get(write.key())));
-                if (lacks(held, write)) {
-                    tally.add(
-                            Violation.of(
-                                            ViolationKind.SNAPSHOT_INCOMPLETE,
-                                            "in its snapshot " + name + ", " + lack(node.id(), held, attempt),
-                                            node.id())
-                                    .withRequests(List.of(attempt.ref()))
-                                    .withKeys(List.of(history.keys().get(write.key()))),
-                            rules.mayHaveLost(forRules.stored(attempt), node.id()));
-                }
+            if (!(attempt.request() instanceof Write write) || !wasAcknowledgedBefore(attempt, node.id(), started)) {
+                continue;
+            }
+            var key = table.keys().get(write.key());
+            if (!owned.contains(key.token())) {
+                continue;
+            }
+
+            tally.examined(1);
+            var stored = stored(disk.read(snapshot.get(), table.table(), key));
+            if (lacks(stored, write)) {
+                var message = "in its snapshot " + name + ", " + describeMissingWrite(node.id(), stored, attempt);
+                var violation = Violation.of(ViolationKind.SNAPSHOT_INCOMPLETE, message, node.id())
+                        .withRequests(List.of(attempt.ref()))
+                        .withKeys(List.of(history.keys().get(write.key())));
+                tally.add(violation, rules.mayHaveLost(registerWrites.stored(attempt), node.id()));
             }
         }
+    }
+
+    private boolean mayBeGone(TakeSnapshot snapshot) {
+        var node = ring.node(snapshot.node());
+        boolean isClearedOrReplaced = ring.operations().stream()
+                .filter(operation -> operation.node().equals(node.id()))
+                .anyMatch(operation -> operation.is(ClearSnapshot.class) || operation.is(Replace.class));
+        return !snapshot.ttl().isZero() || node.hasLostDisk() || isClearedOrReplaced;
+    }
+
+    private boolean wasAcknowledgedBefore(Attempt write, NodeId replica, Duration time) {
+        return write.result() instanceof Acknowledged
+                && write.ended().compareTo(time) < 0
+                && registerWrites.isAcknowledgedBy(write, replica);
     }
 
     /** Finds logged batches that were only partly applied. A batch with a write that a deletion may have removed cannot be judged. */
@@ -271,7 +283,7 @@ public final class ReplicaData {
                                 .withRequests(List.of(attempt.ref()))
                                 .at(locateMissing(attempt, parts)),
                         rules.mayBeTorn(parts.stream()
-                                .map(part -> forRules.stored(attempt, part))
+                                .map(part -> registerWrites.stored(attempt, part))
                                 .toList()));
             }
         }
@@ -280,8 +292,8 @@ public final class ReplicaData {
 
     private boolean isOnAnyNode(Write write) {
         return replicas(write.key()).stream()
-                .flatMap(replica -> held(replica, write.key()).stream())
-                .anyMatch(held -> held.marks().contains(write.number()));
+                .flatMap(replica -> storedData(replica, write.key()).stream())
+                .anyMatch(storedData -> storedData.marks().contains(write.number()));
     }
 
     /**
@@ -289,37 +301,41 @@ public final class ReplicaData {
      *
      * @param requirements returns empty if the check is not about the write on that replica
      */
-    private CheckResult lacking(ViolationKind kind, BiFunction<Attempt, NodeId, Optional<Requirement>> requirements) {
+    private CheckResult findMissingWrites(
+            ViolationKind kind, BiFunction<Attempt, NodeId, Optional<Requirement>> requirements) {
         if (members.isEmpty()) {
             return RingInvariants.noRunningMember();
         }
         var tally = new CheckTally();
-        var last = new TreeMap<String, Runnable>();
+        var last = new TreeMap<String, MissingWrite>();
         for (var attempt : history.attempts()) {
             if (!(attempt.request() instanceof Write write && attempt.result() instanceof Acknowledged)) {
                 continue;
             }
             for (var replica : replicas(write.key())) {
                 var requirement = requirements.apply(attempt, replica);
-                var held =
-                        requirement.isPresent() ? inspect(replica, write.key(), tally) : Optional.<StoredData>empty();
-                tally.examined(held.isPresent() ? 1 : 0);
-                if (held.isPresent() && lacks(held.get(), write)) {
+                if (requirement.isEmpty()) {
+                    continue;
+                }
+                var stored = inspect(replica, write.key(), tally);
+                tally.examined(stored.isPresent() ? 1 : 0);
+                if (stored.isPresent() && lacks(stored.get(), write)) {
                     var exemption = requirement.get().exemption().get();
                     last.put(
                             replica + " " + write.key() + " " + exemption.isPresent(),
-                            () -> tally.add(
-                                    missingWrite(kind, attempt, replica, held.get(), requirement.get()), exemption));
+                            new MissingWrite(attempt, replica, stored.get(), requirement.get(), exemption));
                 }
             }
         }
-        last.values().forEach(Runnable::run);
+        last.values().forEach(missing -> tally.add(violation(kind, missing), missing.exemption()));
         return tally.result();
     }
 
-    private Violation missingWrite(
-            ViolationKind kind, Attempt write, NodeId replica, StoredData held, Requirement requirement) {
-        var message = lack(replica, held, write) + "; " + requirement.reason().get();
+    private Violation violation(ViolationKind kind, MissingWrite missing) {
+        var write = missing.write();
+        var replica = missing.replica();
+        var message = describeMissingWrite(replica, missing.stored(), write) + "; "
+                + missing.requirement().reason().get();
         var violation = Violation.of(kind, message, replica).withRequests(List.of(write.ref()));
         boolean isBeyondHints =
                 kind == ViolationKind.WRITE_NOT_DELIVERED && ring.requests().expiredHints() > 0;
@@ -332,21 +348,21 @@ public final class ReplicaData {
     private Optional<StoredData> inspect(NodeId replica, int key, CheckTally tally) {
         boolean isRunning =
                 ring.node(replica).isRunning() && !ring.node(replica).hasLostDisk();
-        var held = isRunning ? held(replica, key) : Optional.<StoredData>empty();
-        if (held.isEmpty()) {
+        var storedData = isRunning ? storedData(replica, key) : Optional.<StoredData>empty();
+        if (storedData.isEmpty()) {
             tally.skip(replica + (isRunning ? " cannot read the table" : " is down"));
         }
-        return held;
+        return storedData;
     }
 
-    private boolean lacks(StoredData held, Write write) {
+    private boolean lacks(StoredData storedData, Write write) {
         var version = write.version();
-        if (isOlder(write.key(), held.value(), version)) {
+        if (isOlder(write.key(), storedData.value(), version)) {
             return true;
         }
         return version.isDeletion()
-                ? TableRequests.deletesMarks(version) && held.oldestMark() <= version.timestamp()
-                : !held.marks().contains(write.number()) && !isDeleted(write);
+                ? TableRequests.deletesMarks(version) && storedData.oldestMark() <= version.timestamp()
+                : !storedData.marks().contains(write.number()) && !isDeleted(write);
     }
 
     private boolean isDeleted(long mark, Version deletion) {
@@ -400,9 +416,9 @@ public final class ReplicaData {
                 .sentBy(List.of(read.coordinator()), replica);
     }
 
-    private String lack(NodeId replica, StoredData held, Attempt write) {
-        boolean hasValue = held.value() == write.request().number();
-        return replica + " has " + describe(held.value()) + " for key "
+    private String describeMissingWrite(NodeId replica, StoredData storedData, Attempt write) {
+        boolean hasValue = storedData.value() == write.request().number();
+        return replica + " has " + describe(storedData.value()) + " for key "
                 + history.keys().get(write.request().key()) + " and lacks " + (hasValue ? "the marker row of " : "")
                 + version(write) + ", which client " + write.client() + " wrote through " + write.coordinator() + " at "
                 + Amounts.timestamp(write.ended());
@@ -418,36 +434,37 @@ public final class ReplicaData {
             if (clients.isFinalRead(read)
                     && read.request().level() == ConsistencyLevel.ALL
                     && read.result() instanceof Found found) {
-                int key = read.request().key();
-                // a range read also contacts the replicas of other keys
-                var replicas =
-                        found.replicas().stream().filter(read::wasKnownReplica).toList();
-                for (var replica : replicas) {
-                    tally.examined(held(replica, key).isPresent() ? 1 : 0);
-                    held(replica, key)
-                            .filter(held -> isBehind(key, held.value(), found.value()))
-                            .ifPresent(held -> tally.violation(Violation.of(
-                                            ViolationKind.READ_NOT_REPAIRED,
-                                            replica + " has " + describe(held.value()) + " for key "
-                                                    + history.keys().get(key) + ", although "
-                                                    + describe(found.value()) + " was read from " + replicas + " at "
-                                                    + Amounts.timestamp(read.ended())
-                                                    + "; read repair should have updated it",
-                                            replica)
-                                    .withRequests(List.of(read.ref()))
-                                    .at(locateRead(read, replica))));
-                }
+                checkContactedReplicas(read, found, tally);
             }
         }
         return tally.result();
     }
 
-    private boolean isBehind(int key, long held, long returned) {
+    private void checkContactedReplicas(Attempt read, Found found, CheckTally tally) {
+        int key = read.request().key();
+        // a range read also contacts the replicas of other keys
+        var contacted = found.replicas().stream().filter(read::wasKnownReplica).toList();
+        for (var replica : contacted) {
+            var stored = storedData(replica, key);
+            tally.examined(stored.isPresent() ? 1 : 0);
+            if (stored.isPresent() && isBehind(key, stored.get().value(), found.value())) {
+                var message = replica + " has " + describe(stored.get().value()) + " for key "
+                        + history.keys().get(key)
+                        + ", although " + describe(found.value()) + " was read from " + contacted + " at "
+                        + Amounts.timestamp(read.ended()) + "; read repair should have updated it";
+                tally.violation(Violation.of(ViolationKind.READ_NOT_REPAIRED, message, replica)
+                        .withRequests(List.of(read.ref()))
+                        .at(locateRead(read, replica)));
+            }
+        }
+    }
+
+    private boolean isBehind(int key, long storedValue, long returned) {
         if (returned == Found.NOTHING) {
-            return held != Found.NOTHING && isAcknowledged(held);
+            return storedValue != Found.NOTHING && isAcknowledged(storedValue);
         }
         var write = writes.get(returned);
-        return write != null && isOlder(key, held, write.version());
+        return write != null && isOlder(key, storedValue, write.version());
     }
 
     private boolean isAcknowledged(long number) {
@@ -459,17 +476,17 @@ public final class ReplicaData {
      * Returns whether the replica's value is older than the version. An absent value is not older if a deletion at
      * least as new may have been applied.
      */
-    private boolean isOlder(int key, long held, Version version) {
-        var write = writes.get(held);
+    private boolean isOlder(int key, long storedValue, Version version) {
+        var write = writes.get(storedValue);
         if (write != null) {
             return write.version().compareTo(version) < 0;
         }
         var deleted = deletions.get(key);
-        return held != Found.NOTHING || deleted == null || deleted.ceiling(version) == null;
+        return storedValue != Found.NOTHING || deleted == null || deleted.ceiling(version) == null;
     }
 
-    private Optional<StoredData> held(NodeId replica, int key) {
-        return seen.computeIfAbsent(new Place(replica, key), any -> readFromDisk(replica, key));
+    private Optional<StoredData> storedData(NodeId replica, int key) {
+        return diskReads.computeIfAbsent(new KeyOnReplica(replica, key), any -> readFromDisk(replica, key));
     }
 
     private Optional<StoredData> readFromDisk(NodeId replica, int key) {
@@ -496,10 +513,10 @@ public final class ReplicaData {
     }
 
     private List<NodeId> replicas(int key) {
-        return replicas.computeIfAbsent(key, any -> find(key));
+        return replicas.computeIfAbsent(key, any -> computeReplicas(key));
     }
 
-    private List<NodeId> find(int key) {
+    private List<NodeId> computeReplicas(int key) {
         var table = clients.table();
         return NaiveReplicas.of(
                 replication, ringToCheck(), table.keys().get(key).token());

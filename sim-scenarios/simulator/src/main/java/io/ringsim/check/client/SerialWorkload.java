@@ -33,7 +33,7 @@ import java.util.function.Supplier;
 final class SerialWorkload {
 
     /** The fraction of writes that expect an outdated value, so that conditions also fail without contention. */
-    private static final double OUTDATED = 0.1;
+    private static final double OUTDATED_FRACTION = 0.1;
 
     private final TableId table;
     private final Key key;
@@ -54,27 +54,24 @@ final class SerialWorkload {
 
     /** Returns a serial read. The name describes the client, the coordinator and the time. */
     Ask read(String name, RequestRef request) {
-        int ownRow = row;
+        int requestRow = row;
         var query = query();
         var read = register.read(name, request, ringChanges().getMin());
         return new Ask(
                 replyTo -> new ClientCommand.Read(query, ConsistencyLevel.SERIAL, replyTo),
-                outcome -> check(
-                        ownRow,
-                        name,
-                        request,
-                        () -> register.found(
-                                read,
-                                value(((ReadOutcome.Found) outcome).partition()),
-                                ringChanges().getMax())));
+                outcome -> check(requestRow, name, request, () -> onRead(read, (ReadOutcome.Found) outcome)));
+    }
+
+    private Optional<Violation> onRead(CasRegister.Request read, ReadOutcome.Found found) {
+        return register.found(read, value(found.partition()), ringChanges().getMax());
     }
 
     /** Returns a conditional write. The name describes the client, the coordinator and the time. */
     Ask write(String name, RequestRef request) {
-        int ownRow = row;
+        int requestRow = row;
         var query = query();
 
-        long expected = register.value(random.withProbability(OUTDATED) ? 1 : 0);
+        long expected = register.value(random.withProbability(OUTDATED_FRACTION) ? 1 : 0);
         long next = ++writes;
         var described = name + ", writing " + next + " in place of " + CasRegister.text(expected);
         var write =
@@ -83,8 +80,8 @@ final class SerialWorkload {
         return new Ask(
                 replyTo -> new ClientCommand.WriteIf(
                         query, update, ConsistencyLevel.SERIAL, ConsistencyLevel.QUORUM, replyTo),
-                outcome -> check(ownRow, described, request, () -> onOutcome(write, outcome)),
-                outcome -> check(ownRow, described, request, () -> onOutcome(write, outcome)));
+                outcome -> check(requestRow, described, request, () -> onOutcome(write, outcome)),
+                outcome -> check(requestRow, described, request, () -> onOutcome(write, outcome)));
     }
 
     /** A coordinator reports every failure except a write timeout before it has proposed. */
@@ -104,8 +101,8 @@ final class SerialWorkload {
                 : register.rejected(write);
     }
 
-    private Step check(int ownRow, String name, RequestRef request, Supplier<Optional<Violation>> check) {
-        var contradiction = ownRow == row ? check.get() : Optional.<Violation>empty();
+    private Step check(int requestRow, String name, RequestRef request, Supplier<Optional<Violation>> check) {
+        var contradiction = requestRow == row ? check.get() : Optional.<Violation>empty();
         if (contradiction.isPresent()) {
             startNewRow();
             checks.reportRegister(

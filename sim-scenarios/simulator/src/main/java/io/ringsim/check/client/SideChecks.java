@@ -82,7 +82,8 @@ final class SideChecks {
         for (var missed : contradiction.missed()) {
             var write = AcknowledgedWrite.atQuorum(partition, missed.began(), missed.acknowledged(), missed.isIn());
             exemption = exemption
-                    .or(() -> rules.mayMiss(write, ReplicaOverlap.Reach.QUORUM, since(partition, read), began, now()))
+                    .or(() -> rules.mayMiss(
+                            write, ReplicaOverlap.Reach.QUORUM, lastResumeBefore(partition, read), began, now()))
                     .or(() -> staleView(partition, read));
             isLoss |= !replicas.anyHas(partition, missed.isIn());
         }
@@ -93,23 +94,27 @@ final class SideChecks {
      * Reports a counter whose value is outside its bounds.
      *
      * @param count the value that was read
-     * @param due the number of increments that had been acknowledged before the read
+     * @param acknowledgedBefore the number of increments that had been acknowledged before the read
      */
     void reportCounter(
             PartitionId partition,
             Violation violation,
             CounterModel counter,
             long count,
-            long due,
+            long acknowledgedBefore,
             Optional<RequestRef> read) {
-        if (count >= due) {
+        if (count >= acknowledgedBefore) {
             anomalies.accept(partition, Anomaly.of(violation));
             return;
         }
         var exemption = rules.mayMissIncrements(
-                        partition, since(partition, read), due - count, counter.acknowledgements(), counter::valueIn)
+                        partition,
+                        lastResumeBefore(partition, read),
+                        acknowledgedBefore - count,
+                        counter.acknowledgements(),
+                        counter::valueIn)
                 .or(() -> staleView(partition, read));
-        boolean isLoss = counter.valueIn(replicas.merged(partition)) < due;
+        boolean isLoss = counter.valueIn(replicas.merged(partition)) < acknowledgedBefore;
         anomalies.accept(partition, Anomaly.ofMiss(violation, exemption, isLoss));
     }
 
@@ -119,12 +124,12 @@ final class SideChecks {
             anomalies.accept(partition, Anomaly.of(violation));
             return;
         }
-        var exemption =
-                rules.mayContradict(partition, since(partition, request)).or(() -> staleView(partition, request));
+        var exemption = rules.mayContradict(partition, lastResumeBefore(partition, request))
+                .or(() -> staleView(partition, request));
         anomalies.accept(partition, Anomaly.ofMiss(violation, exemption, true));
     }
 
-    private Duration since(PartitionId partition, Optional<RequestRef> read) {
+    private Duration lastResumeBefore(PartitionId partition, Optional<RequestRef> read) {
         return requireNonNull(
                 resumesOf(partition).floor(read.map(RequestRef::sent).orElseGet(this::now)));
     }

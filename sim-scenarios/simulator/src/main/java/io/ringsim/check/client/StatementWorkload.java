@@ -41,18 +41,18 @@ import java.util.stream.IntStream;
 
 /**
  * A workload that sends CQL statements at QUORUM to two tables that it creates. {@link TableModel} checks the table
- * {@code indexed}, whose options and indexes change occasionally. The table {@code counted} has one counter.
+ * {@code indexTargets}, whose options and indexes change occasionally. The table {@code counted} has one counter.
  */
 final class StatementWorkload implements SideWorkload {
 
     private static final int PARTITIONS = 3;
     private static final int INDEXES = 2;
-    private static final double SCHEMA_CHANGES = 0.03;
+    private static final double SCHEMA_CHANGE_PROBABILITY = 0.03;
 
     /** The probability that the next request creates a missing index. Until then the table gains unindexed data. */
-    private static final double INDEX_CREATIONS = 0.3;
+    private static final double INDEX_CREATION_PROBABILITY = 0.3;
 
-    private static final double COUNTER_READS = 0.25;
+    private static final double COUNTER_READ_PROBABILITY = 0.25;
 
     private final Workload workload;
     private final Partitioner partitioner;
@@ -72,7 +72,7 @@ final class StatementWorkload implements SideWorkload {
     private final Deque<String> tableChanges = new ArrayDeque<>();
 
     private final Deque<String> indexChanges = new ArrayDeque<>();
-    private final List<String> indexed = new ArrayList<>(RandomStatements.INDEX_TARGETS);
+    private final List<String> indexTargets = new ArrayList<>(RandomStatements.INDEX_TARGETS);
 
     StatementWorkload(
             Workload workload,
@@ -98,7 +98,7 @@ final class StatementWorkload implements SideWorkload {
         tableChanges.add("CREATE TABLE IF NOT EXISTS " + quoted(rows) + " " + statements.definition() + " AND "
                 + schemaChanges.options());
         tableChanges.add("CREATE TABLE IF NOT EXISTS " + quoted(counters) + " (key text PRIMARY KEY, total counter)");
-        random.shuffle(indexed);
+        random.shuffle(indexTargets);
         IntStream.range(0, INDEXES).forEach(this::createIndex);
     }
 
@@ -136,7 +136,8 @@ final class StatementWorkload implements SideWorkload {
     @Override
     public RequestType nextType() {
         boolean changesSchema = !tableChanges.isEmpty()
-                || random.withProbability(indexChanges.isEmpty() ? SCHEMA_CHANGES : INDEX_CREATIONS);
+                || random.withProbability(
+                        indexChanges.isEmpty() ? SCHEMA_CHANGE_PROBABILITY : INDEX_CREATION_PROBABILITY);
         return changesSchema ? RequestType.SCHEMA : random.pick(Workload.STATEMENT_TYPES);
     }
 
@@ -151,31 +152,31 @@ final class StatementWorkload implements SideWorkload {
         var origin = new RequestRef(coordinator, now);
         return switch (type) {
             case SCHEMA -> changeSchema();
-            case COUNTER -> count();
+            case COUNTER -> increment();
             case WRITE -> write(statements.write(key, now));
             case BATCH -> batch(List.of(statements.write(key, now), statements.write(nextKey(), now)));
-            case SCAN -> new Reading(statements.scan(keys), SCAN, origin).page(Optional.empty());
+            case SCAN -> new PagedQuery(statements.scan(keys), SCAN, origin).page(Optional.empty());
             default ->
-                random.withProbability(COUNTER_READS)
+                random.withProbability(COUNTER_READ_PROBABILITY)
                         ? readCounter(origin)
-                        : new Reading(statements.read(key), READ, origin).page(Optional.empty());
+                        : new PagedQuery(statements.read(key), READ, origin).page(Optional.empty());
         };
     }
 
-    private void resume(PartitionId partition, Partition held) {
+    private void resume(PartitionId partition, Partition agreedCopy) {
         if (partition.table().equals(rows)) {
-            model.resume(held);
+            model.resume(agreedCopy);
             return;
         }
-        long due = counter.counted();
-        long count = counter.valueIn(held);
+        long acknowledgedBefore = counter.counted();
+        long count = counter.valueIn(agreedCopy);
         counter.resume(count)
                 .ifPresent(lost -> checks.reportCounter(
                         partition,
                         lost.prefixed(checks.inspectionOf(partition)),
                         counter,
                         count,
-                        due,
+                        acknowledgedBefore,
                         Optional.empty()));
     }
 
@@ -194,7 +195,7 @@ final class StatementWorkload implements SideWorkload {
 
     private void createIndex(int index) {
         indexChanges.add("CREATE INDEX IF NOT EXISTS \"" + indexName(index) + "\" ON " + quoted(rows) + " ("
-                + indexed.get(index) + ")");
+                + indexTargets.get(index) + ")");
     }
 
     private String indexName(int index) {
@@ -221,7 +222,7 @@ final class StatementWorkload implements SideWorkload {
         return ask(request, () -> writes.forEach(write -> model.acknowledged(write, checks.now())));
     }
 
-    private Ask count() {
+    private Ask increment() {
         var began = checks.now();
         counter.count();
         var cql = "UPDATE " + quoted(counters) + " SET total = total + 1 WHERE key = " + literal(counterKey);
@@ -236,20 +237,28 @@ final class StatementWorkload implements SideWorkload {
         var cql = "SELECT total FROM " + quoted(counters) + " WHERE key = " + literal(counterKey);
         return query(request(cql, READ, counters, List.of(counterKey)), page -> {
             long count = page.rows().isEmpty() ? 0 : page.rows().get(0).get(0).longAt(0);
-            long due = counter.counted();
-            counter.foundCount(count, due).ifPresent(violation -> {
-                var named = violation
-                        .prefixed("a counter read" + describe(origin) + ", ")
-                        .withRequests(List.of(origin));
-                checks.reportCounter(
-                        new PartitionId(counters, counterKey), named, counter, count, due, Optional.of(origin));
-            });
+            checkCounter(count, origin);
             return Done.INSTANCE;
         });
     }
 
+    private void checkCounter(long count, RequestRef read) {
+        long acknowledged = counter.counted();
+        counter.foundCount(count, acknowledged)
+                .map(violation -> violation
+                        .prefixed("a counter read" + describe(read) + ", ")
+                        .withRequests(List.of(read)))
+                .ifPresent(violation -> checks.reportCounter(
+                        new PartitionId(counters, counterKey),
+                        violation,
+                        counter,
+                        count,
+                        acknowledged,
+                        Optional.of(read)));
+    }
+
     /** A paged query in progress. */
-    private final class Reading {
+    private final class PagedQuery {
         private final RandomStatements.Select select;
         private final RequestType type;
         private final RequestRef origin;
@@ -257,7 +266,7 @@ final class StatementWorkload implements SideWorkload {
         private final Duration began = checks.now();
         private final List<ResultRow> returnedRows = new ArrayList<>();
 
-        Reading(RandomStatements.Select select, RequestType type, RequestRef origin) {
+        PagedQuery(RandomStatements.Select select, RequestType type, RequestRef origin) {
             this.select = select;
             this.type = type;
             this.origin = origin;

@@ -61,7 +61,7 @@ public final class StoredValues {
                 long timestamp = row.deletion().markedForDeleteAt();
                 items.add(
                         name.startsWith(QueueWorkload.ROW)
-                                ? new Item(Kind.DEQUEUED, "", suffix(name, QueueWorkload.ROW), timestamp)
+                                ? new Item(Kind.DEQUEUED, "", numberAfterPrefix(name, QueueWorkload.ROW), timestamp)
                                 : tombstone(timestamp));
             }
             for (var cell : row.cells()) {
@@ -84,10 +84,10 @@ public final class StoredValues {
             return tombstone(timestamp);
         }
         if (name.startsWith(TableRequests.MARK)) {
-            return new Item(Kind.MARKER, "", suffix(name, TableRequests.MARK), timestamp);
+            return new Item(Kind.MARKER, "", numberAfterPrefix(name, TableRequests.MARK), timestamp);
         }
         if (name.startsWith(QueueWorkload.ROW)) {
-            return new Item(Kind.QUEUED, "", suffix(name, QueueWorkload.ROW), timestamp);
+            return new Item(Kind.QUEUED, "", numberAfterPrefix(name, QueueWorkload.ROW), timestamp);
         }
         int size = cell.value().size();
         if (size >= Long.BYTES && TableRequests.NAMES.contains(row.clustering())) {
@@ -120,7 +120,7 @@ public final class StoredValues {
         return new Item(Kind.TOMBSTONE, "", 0, timestamp);
     }
 
-    private static long suffix(String name, String prefix) {
+    private static long numberAfterPrefix(String name, String prefix) {
         return Long.parseLong(name.substring(prefix.length()));
     }
 
@@ -169,8 +169,8 @@ public final class StoredValues {
         if (parts.isEmpty() && !of(Kind.TOMBSTONE).isEmpty()) {
             parts.add(DELETED);
         }
-        numbered("row", Kind.QUEUED).ifPresent(parts::add);
-        numbered("deleted row", Kind.DEQUEUED).ifPresent(parts::add);
+        formatNumbers("row", Kind.QUEUED).ifPresent(parts::add);
+        formatNumbers("deleted row", Kind.DEQUEUED).ifPresent(parts::add);
         of(Kind.OTHER).forEach(item -> parts.add(item.name()));
         var shards = of(Kind.SHARD);
         if (!shards.isEmpty()) {
@@ -184,14 +184,14 @@ public final class StoredValues {
 
     /** Lists the numbers of the writes whose markers are present, including those whose value has been overwritten. */
     public Optional<String> writes() {
-        return numbered("write", Kind.MARKER);
+        return formatNumbers("write", Kind.MARKER);
     }
 
     /** Returns {@link #visible}, or the markers if there is nothing else. */
     @Override
     public String toString() {
         return of(Kind.MARKER).size() == items.size()
-                ? numbered("bookkeeping of write", Kind.MARKER).orElseGet(this::visible)
+                ? formatNumbers("bookkeeping of write", Kind.MARKER).orElseGet(this::visible)
                 : visible();
     }
 
@@ -200,7 +200,7 @@ public final class StoredValues {
     }
 
     /** Lists the numbers of the items, with consecutive numbers as an interval: {@code rows 3-9 12}. */
-    private Optional<String> numbered(String noun, Kind kind) {
+    private Optional<String> formatNumbers(String noun, Kind kind) {
         var numbers = of(kind).stream().map(Item::number).collect(Collectors.toCollection(TreeSet::new));
         var text = new StringBuilder(numbers.size() == 1 ? noun : noun + "s");
         for (long number : numbers) {

@@ -107,7 +107,7 @@ final class TableModel {
     private final Map<Cell, NavigableMap<Long, Write>> writes = new HashMap<>();
 
     /** The time of each acknowledgement, by the timestamp of the write. */
-    private final Map<Long, Duration> acknowledged = new HashMap<>();
+    private final Map<Long, Duration> acknowledgedAt = new HashMap<>();
 
     private final Predicate<Duration> wereClocksRightSince;
 
@@ -121,7 +121,7 @@ final class TableModel {
     }
 
     void acknowledged(Write write, Duration now) {
-        acknowledged.put(write.timestamp(), now);
+        acknowledgedAt.put(write.timestamp(), now);
     }
 
     /** Records that a write has certainly had no effect. */
@@ -139,7 +139,7 @@ final class TableModel {
         writes.values().stream()
                 .flatMap(cellWrites -> cellWrites.values().stream())
                 .filter(write -> write.key().equals(held.key()) && !timestamps.contains(write.timestamp()))
-                .forEach(lost -> acknowledged.remove(lost.timestamp()));
+                .forEach(lost -> acknowledgedAt.remove(lost.timestamp()));
     }
 
     /** Returns the first contradiction in all pages of a query that ran between the given times. */
@@ -149,9 +149,10 @@ final class TableModel {
         for (var key : query.keys()) {
             int returnedRows = 0;
             for (int id : query.ids()) {
-                if (returnedRows == query.perPartition()
-                        || rows.size() - unchecked.size() == query.limit()
-                        || (id == STATIC_ROW && returnedRows > 0)) {
+                boolean hasReachedLimit =
+                        returnedRows == query.perPartition() || rows.size() - unchecked.size() == query.limit();
+                boolean isHiddenStaticRow = id == STATIC_ROW && returnedRows > 0;
+                if (hasReachedLimit || isHiddenStaticRow) {
                     break;
                 }
                 var next = unchecked.peek();
@@ -165,7 +166,7 @@ final class TableModel {
         }
         return unchecked.stream()
                 .findFirst()
-                .map(row -> unwritten(
+                .map(row -> unwrittenValue(
                         row,
                         "row " + row + " is repeated, out of order, or outside the query's restrictions and limits"));
     }
@@ -186,7 +187,7 @@ final class TableModel {
             for (var column : row.id() == STATIC_ROW ? List.of(Column.OWNER) : Column.SELECTED) {
                 var cell = new Cell(row.key(), row.id(), column);
                 int value = row.get(column);
-                if (!possible(cell).contains(value)) {
+                if (!possibleValues(cell).contains(value)) {
                     var kind = isCertain(cell, NULL) ? ViolationKind.DELETED_VALUE_RETURNED : ViolationKind.STALE_READ;
                     return violation(kind, "row " + row + " has " + column + " = " + text(value), cell, List.of(cell));
                 }
@@ -194,7 +195,7 @@ final class TableModel {
             if (query.filter()
                     .filter(filter -> row.get(filter.column()) != filter.value())
                     .isPresent()) {
-                return Optional.of(unwritten(row, "row " + row + " does not match"));
+                return Optional.of(unwrittenValue(row, "row " + row + " does not match"));
             }
             var cells = cells(row.key(), row.id());
             return cells.stream().allMatch(cell -> isCertain(cell, NULL))
@@ -204,18 +205,18 @@ final class TableModel {
 
         Optional<Problem> checkAbsent(Key key, int id) {
             var live = cells(key, id).stream()
-                    .filter(cell -> !possible(cell).contains(NULL))
+                    .filter(cell -> !possibleValues(cell).contains(NULL))
                     .findFirst();
-            var proof = live.flatMap(any -> query.filter().isEmpty() ? live : matching(key, id));
+            var proof = live.flatMap(any -> query.filter().isEmpty() ? live : matchingCell(key, id));
             return proof.flatMap(cell -> violation(
                     ViolationKind.STALE_READ,
                     "row " + new ResultRow(key, id, List.of()) + " is missing",
                     cell,
-                    withStatic(key, id)));
+                    cellsWithStatic(key, id)));
         }
 
         /** Returns the filtered cell of a row if it is certain to match. */
-        private Optional<Cell> matching(Key key, int id) {
+        private Optional<Cell> matchingCell(Key key, int id) {
             var filter = query.filter().orElseThrow();
             return Optional.of(new Cell(key, id, filter.column())).filter(cell -> isCertain(cell, filter.value()));
         }
@@ -227,13 +228,13 @@ final class TableModel {
         }
 
         private boolean isCertain(Cell cell, int value) {
-            return possible(cell).stream().allMatch(number -> number == value);
+            return possibleValues(cell).stream().allMatch(number -> number == value);
         }
 
-        private SortedSet<Integer> possible(Cell cell) {
+        private SortedSet<Integer> possibleValues(Cell cell) {
             var values = new TreeSet<Integer>();
             for (var write : writesTo(cell).values()) {
-                var response = acknowledged.get(write.timestamp());
+                var response = acknowledgedAt.get(write.timestamp());
                 boolean expires = !write.ttl().isZero();
                 boolean isTimed = expires && wereClocksRightSince.test(write.sent());
                 var earliest = write.sent().plus(write.ttl()).minus(TTL_RESOLUTION);
@@ -252,9 +253,9 @@ final class TableModel {
         }
 
         private Optional<Problem> violation(ViolationKind kind, String actual, Cell cell, List<Cell> suspects) {
-            var expected = possible(cell).stream().map(TableModel::text).collect(Collectors.joining(" or "));
+            var expected = possibleValues(cell).stream().map(TableModel::text).collect(Collectors.joining(" or "));
             var cause = writesTo(cell).values().stream()
-                    .filter(write -> acknowledged.containsKey(write.timestamp()))
+                    .filter(write -> acknowledgedAt.containsKey(write.timestamp()))
                     .findFirst()
                     .map(write -> write.cql() + ", sent at " + Amounts.timestamp(write.sent()) + ", was acknowledged")
                     .orElse("no write to it was acknowledged");
@@ -272,7 +273,7 @@ final class TableModel {
             for (var write : writesTo(cell).values()) {
                 timestamps.add(write.timestamp());
                 timestamps.add(write.timestamp() - 1); // of the deletion that overwrites a map
-                var response = acknowledged.get(write.timestamp());
+                var response = acknowledgedAt.get(write.timestamp());
                 if (response != null) {
                     return Optional.of(new Contradiction.Missed(
                             write.sent(),
@@ -284,13 +285,13 @@ final class TableModel {
         }
 
         /** Returns the cells on which it depends whether a query returns a row. */
-        private List<Cell> withStatic(Key key, int id) {
+        private List<Cell> cellsWithStatic(Key key, int id) {
             return Stream.concat(cells(key, id).stream(), cells(key, STATIC_ROW).stream())
                     .toList();
         }
     }
 
-    private static Problem unwritten(ResultRow row, String message) {
+    private static Problem unwrittenValue(ResultRow row, String message) {
         return new Problem(row.key(), Contradiction.of(Violation.of(ViolationKind.UNWRITTEN_VALUE_READ, message)));
     }
 

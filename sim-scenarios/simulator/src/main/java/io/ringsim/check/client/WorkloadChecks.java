@@ -62,9 +62,9 @@ public final class WorkloadChecks implements AttemptObserver {
     private final ReplicaDisks replicas;
     private final RegisterWrites writes;
     private final ConsistencyChecker registers;
-    private final Map<ReplicationStrategy, ConsistencyLevelCheck> levels = new HashMap<>();
+    private final Map<ReplicationStrategy, ConsistencyLevelCheck> levelChecks = new HashMap<>();
     private final List<Anomaly> anomalies = new ArrayList<>();
-    private final Set<Version> withoutQuorum = new HashSet<>();
+    private final Set<Version> versionsWithoutQuorum = new HashSet<>();
     private final Runnable onAnomaly;
     private final int tokens;
     private int reportedAnomalies;
@@ -152,25 +152,25 @@ public final class WorkloadChecks implements AttemptObserver {
      */
     private Optional<Violation> tooFewReplicas(Attempt attempt, Key key, RingView first) {
         var keyspace = table.table().keyspace();
-        var violation = levels(history.rings().replicationOn(attempt.coordinator(), keyspace))
+        var violation = levelCheck(history.rings().replicationOn(attempt.coordinator(), keyspace))
                 .check(attempt, key, first);
-        if (violation.isPresent()) {
-            for (var state : history.rings().timelines().statesSince(attempt.coordinator(), attempt.began())) {
-                var view = ProtocolRules.of(ring)
-                        .plannedOn(first, state.knowledge().view());
-                var check = state.schema()
-                        .keyspace(keyspace)
-                        .map(definition -> levels(definition.keyspace().replication()));
-                if (check.isPresent() && check.get().check(attempt, key, view).isEmpty()) {
-                    return Optional.empty();
-                }
+        if (violation.isEmpty()) {
+            return violation;
+        }
+        for (var state : history.rings().timelines().statesSince(attempt.coordinator(), attempt.began())) {
+            var view = ProtocolRules.of(ring).plannedOn(first, state.knowledge().view());
+            var check = state.schema()
+                    .keyspace(keyspace)
+                    .map(definition -> levelCheck(definition.keyspace().replication()));
+            if (check.isPresent() && check.get().check(attempt, key, view).isEmpty()) {
+                return Optional.empty();
             }
         }
         return violation;
     }
 
-    private ConsistencyLevelCheck levels(ReplicationStrategy replication) {
-        return levels.computeIfAbsent(
+    private ConsistencyLevelCheck levelCheck(ReplicationStrategy replication) {
+        return levelChecks.computeIfAbsent(
                 replication, any -> new ConsistencyLevelCheck(replication, ProtocolRules.of(ring)::ringsAfter));
     }
 
@@ -285,35 +285,40 @@ public final class WorkloadChecks implements AttemptObserver {
      * misses such a write before a repair restores it is a matter of luck. Only the reads judge a case without a rule.
      */
     void checkQuorums() {
-        for (var attempt : lastWrites()) {
-            var level = attempt.request().level();
-            var version = ((Write) attempt.request()).version();
-            var write = writes.visible(version, attempt);
-            boolean isLocal = level == ConsistencyLevel.LOCAL_QUORUM;
-            var reader = isLocal ? Register.reach(attempt) : ReplicaOverlap.Reach.QUORUM;
-            var exemption = isLocal || write.isOnQuorum()
-                    ? rules.mayMiss(write, reader, Duration.ZERO, ring.now(), ring.now())
-                    : Optional.<Exemption>empty();
-            if (exemption.isEmpty() || !replicas.anyHas(write.partition(), write.isIn())) {
-                continue;
-            }
-            var readable = history.rings().replicas(write.partition()).stream()
-                    .filter(node ->
-                            !isLocal || ring.node(node).location().datacenter().equals(attempt.datacenter()))
-                    .toList();
-            var holders = readable.stream()
-                    .filter(node -> replicas.has(node, write.partition(), write.isIn()))
-                    .toList();
-            if (2 * holders.size() < readable.size() && withoutQuorum.add(version)) {
-                var message = "of " + readable + ", only " + holders + " had " + version + " of key "
-                        + DataLocation.name(write.partition().key()) + " at " + Amounts.timestamp(ring.now())
-                        + ", which " + attempt.replicas() + " acknowledged at " + level;
-                add(
-                        write.partition(),
-                        new Anomaly(Violation.of(ViolationKind.QUORUM_LOST, message, holders), exemption, false),
-                        Optional.of(attempt));
-            }
+        lastWrites().forEach(this::checkQuorum);
+    }
+
+    private void checkQuorum(Attempt attempt) {
+        var level = attempt.request().level();
+        var version = ((Write) attempt.request()).version();
+        var write = writes.visible(version, attempt);
+        boolean isLocal = level == ConsistencyLevel.LOCAL_QUORUM;
+        if (!isLocal && !write.isOnQuorum()) {
+            return;
         }
+        var reader = isLocal ? Register.reach(attempt) : ReplicaOverlap.Reach.QUORUM;
+        var exemption = rules.mayMiss(write, reader, Duration.ZERO, ring.now(), ring.now());
+        if (exemption.isEmpty() || !replicas.anyHas(write.partition(), write.isIn())) {
+            return;
+        }
+
+        var readable = history.rings().replicas(write.partition()).stream()
+                .filter(node ->
+                        !isLocal || ring.node(node).location().datacenter().equals(attempt.datacenter()))
+                .toList();
+        var holders = readable.stream()
+                .filter(node -> replicas.has(node, write.partition(), write.isIn()))
+                .toList();
+        if (2 * holders.size() >= readable.size() || versionsWithoutQuorum.contains(version)) {
+            return;
+        }
+
+        versionsWithoutQuorum.add(version);
+        var message = "of " + readable + ", only " + holders + " had " + version + " of key "
+                + DataLocation.name(write.partition().key()) + " at " + Amounts.timestamp(ring.now())
+                + ", which " + attempt.replicas() + " acknowledged at " + level;
+        var violation = Violation.of(ViolationKind.QUORUM_LOST, message, holders);
+        add(write.partition(), new Anomaly(violation, exemption, false), Optional.of(attempt));
     }
 
     /** Returns the last acknowledged write of each key. */
@@ -367,9 +372,7 @@ public final class WorkloadChecks implements AttemptObserver {
         var violations = new ArrayList<Violation>();
         for (var attempt : clients.history().attempts()) {
             var coordinator = attempt.coordinator();
-            if (attempt.result() == Attempt.ClientTimeout.INSTANCE
-                    && history.processes().wasResponsive(coordinator, attempt.began(), attempt.ended())
-                    && attempt.ended().minus(attempt.began()).compareTo(longestTimeout(attempt)) > 0) {
+            if (isUnanswered(attempt)) {
                 var message = coordinator + " never responded to the request that client " + attempt.client()
                         + " sent at " + Amounts.timestamp(attempt.began());
                 violations.add(Violation.of(ViolationKind.REQUEST_UNANSWERED, message, coordinator)
@@ -377,6 +380,12 @@ public final class WorkloadChecks implements AttemptObserver {
             }
         }
         return violations;
+    }
+
+    private boolean isUnanswered(Attempt attempt) {
+        return attempt.result() == Attempt.ClientTimeout.INSTANCE
+                && history.processes().wasResponsive(attempt.coordinator(), attempt.began(), attempt.ended())
+                && attempt.ended().minus(attempt.began()).compareTo(longestTimeout(attempt)) > 0;
     }
 
     private Duration longestTimeout(Attempt attempt) {

@@ -39,36 +39,44 @@ record AlterRules(RunHistory history) {
         var writer = new Reach(write.level(), datacenter.orElse(""));
         // A repair has spread the write if a read of all replicas would have found it.
         var effectiveReader = isRepaired(write, began) ? Reach.ALL : reader;
-        int least =
-                least(keyspace, writer, inUse(keyspace, from, until), effectiveReader, inUse(keyspace, began, now()));
-        return compared(keyspace, writer, reader, least);
+        int minOverlap = minOverlap(
+                keyspace, writer, inUse(keyspace, from, until), effectiveReader, inUse(keyspace, began, now()));
+        return compareWithUnaltered(keyspace, writer, reader, minOverlap);
     }
 
     /** Returns the weakest guarantee between any two requests at QUORUM since a time. */
     Overlap ofQuorums(PartitionId partition, Duration since) {
         var keyspace = partition.table().keyspace();
         var used = inUse(keyspace, since, now());
-        return compared(keyspace, Reach.QUORUM, Reach.QUORUM, least(keyspace, Reach.QUORUM, used, Reach.QUORUM, used));
+        return compareWithUnaltered(
+                keyspace, Reach.QUORUM, Reach.QUORUM, minOverlap(keyspace, Reach.QUORUM, used, Reach.QUORUM, used));
     }
 
-    private Overlap compared(String keyspace, Reach writer, Reach reader, int least) {
+    private Overlap compareWithUnaltered(String keyspace, Reach writer, Reach reader, int minOverlap) {
         var latest = overlapOf(List.of(history.rings().replications().latest(keyspace)));
         int unaltered = latest.of(writer, reader);
         boolean areQuorums = latest.isQuorum(writer) && latest.isQuorum(reader);
-        return new Overlap(Math.min(least, unaltered), least < unaltered, areQuorums && least >= unaltered);
+        return new Overlap(
+                Math.min(minOverlap, unaltered), minOverlap < unaltered, areQuorums && minOverlap >= unaltered);
     }
 
     /** Returns the fewest common replicas under any strategies that the two coordinators may have used. */
-    private int least(String keyspace, Reach writer, List<Integer> ofWriter, Reach reader, List<Integer> ofReader) {
+    private int minOverlap(
+            String keyspace,
+            Reach writer,
+            List<Integer> writerStrategies,
+            Reach reader,
+            List<Integer> readerStrategies) {
         var replications = history.rings().replications().all(keyspace);
-        int least = Integer.MAX_VALUE;
-        for (int written : ofWriter) {
-            for (int read : ofReader) {
+        int minOverlap = Integer.MAX_VALUE;
+        for (int written : writerStrategies) {
+            for (int read : readerStrategies) {
                 var overlap = overlapOf(replications.subList(Math.min(written, read), Math.max(written, read) + 1));
-                least = Math.min(least, written <= read ? overlap.of(writer, reader) : overlap.of(reader, writer));
+                minOverlap =
+                        Math.min(minOverlap, written <= read ? overlap.of(writer, reader) : overlap.of(reader, writer));
             }
         }
-        return least;
+        return minOverlap;
     }
 
     /** Returns whether a coordinator has used an older strategy than the latest at or after a time. */
@@ -84,12 +92,12 @@ record AlterRules(RunHistory history) {
     }
 
     /** Returns whether all replicas of the key were repaired by a time, after the write and the last change of replicas. */
-    boolean isRepaired(AcknowledgedWrite write, Duration by) {
+    boolean isRepaired(AcknowledgedWrite write, Duration deadline) {
         var partition = write.partition();
         var unrepaired = new TreeSet<>(history.rings().replicas(partition));
         for (var repair : history.operations()) {
             if (repair.hasRepaired(partition.table().keyspace())
-                    && repair.ended().orElseThrow().compareTo(by) <= 0
+                    && repair.ended().orElseThrow().compareTo(deadline) <= 0
                     && hasFinalReplicas(repair, write)) {
                 unrepaired.remove(repair.node());
             }

@@ -39,20 +39,20 @@ final class GapRules {
     Gaps find() {
         for (var loss : history.losses().all()) {
             if (loss.kind() == Loss.Kind.POWER_LOSS) {
-                unsyncedWrite(loss);
+                addUnsyncedWriteGap(loss);
             } else if (loss.kind() == Loss.Kind.DISK_LOSS) {
-                lostDisk(loss);
+                addLostDiskGap(loss);
             }
         }
-        rings.changes().forEach(this::changedReplicas);
-        rings.reports().forEach(this::reportedMissing);
-        rings.refills().forEach(this::notStreamed);
+        rings.changes().forEach(this::addReplicaChangeGaps);
+        rings.reports().forEach(this::addReportedGap);
+        rings.refills().forEach(this::addRebuildGap);
         gaps.sort(Comparator.comparing(Gap::at));
         return new Gaps(gaps);
     }
 
     /** Periodic sync acknowledges a write before its fsync. Cassandra treats Paxos state alike. */
-    private void unsyncedWrite(Loss loss) {
+    private void addUnsyncedWriteGap(Loss loss) {
         var copy = loss.copies().get(partition);
         boolean protectsPaxos = ring.settings().engine().protectsPaxosState();
         if (copy == null && loss.lostPaxosState().contains(partition.key()) && !protectsPaxos) {
@@ -74,7 +74,7 @@ final class GapRules {
     }
 
     /** The node starts from nothing, and can only copy what the other replicas have. */
-    private void lostDisk(Loss loss) {
+    private void addLostDiskGap(Loss loss) {
         var replicas = rings.replicasAt(loss.at(), partition);
         if (replicas.contains(loss.node())) {
             var exemption = Rule.LOST_DISK.because(loss.toString());
@@ -83,30 +83,31 @@ final class GapRules {
     }
 
     /** A new replica that does not copy from the replica it displaces inherits the gaps of its sources. */
-    private void changedReplicas(RingHistory.Change change) {
+    private void addReplicaChangeGaps(RingHistory.Change change) {
         var before = replicasIn(change.before(), change.at());
         var after = replicasIn(change.after(), change.at());
+        var kept = after.stream().filter(before::contains).toList();
         for (var replica : after) {
-            var attempt = before.contains(replica)
-                    ? Optional.<TrackedOperation>empty()
-                    : history.skippedSince(partition, replica);
-            if (attempt.isPresent()) {
-                var kept = after.stream().filter(before::contains).toList();
-                add(
-                        ReplicaRules.skippedRange(attempt.get()),
-                        attempt.get().node(),
-                        change.at(),
-                        change.at(),
-                        kept,
-                        false);
+            if (!before.contains(replica)) {
+                history.skippedSince(partition, replica)
+                        .ifPresent(attempt -> add(
+                                ReplicaRules.skippedRange(attempt),
+                                attempt.node(),
+                                change.at(),
+                                change.at(),
+                                kept,
+                                false));
             }
         }
+
         var cause = causeOf(change);
-        if (cause.isEmpty() || (before.containsAll(after) && after.containsAll(before))) {
-            return;
+        boolean hasSameReplicas = before.containsAll(after) && after.containsAll(before);
+        if (cause.isPresent() && !hasSameReplicas) {
+            addDisplacementGap(change, cause.get(), kept);
         }
-        var operation = cause.get();
-        var kept = after.stream().filter(before::contains).toList();
+    }
+
+    private void addDisplacementGap(RingHistory.Change change, TrackedOperation operation, List<NodeId> kept) {
         var owner = operation.dead().orElse(operation.node());
         var evidence = operation.name() + " " + operation.node()
                 + " gave the key to a node that did not copy it from the displaced replica";
@@ -149,7 +150,7 @@ final class GapRules {
     }
 
     /** The operator has been warned, and must repair the range. */
-    private void reportedMissing(RingHistory.Report report) {
+    private void addReportedGap(RingHistory.Report report) {
         if (ReplicaRules.covers(report, partition)) {
             var replicas = replicasIn(report.members(), report.at());
             var kept =
@@ -165,7 +166,7 @@ final class GapRules {
     }
 
     /** A rebuild fills a range that was gained without streaming from one replica, and so copies its gaps. */
-    private void notStreamed(RingHistory.Refill rebuild) {
+    private void addRebuildGap(RingHistory.Refill rebuild) {
         var replicas = replicasIn(rebuild.members(), rebuild.at());
         boolean followsGain = history.operations().stream()
                 .anyMatch(gain ->

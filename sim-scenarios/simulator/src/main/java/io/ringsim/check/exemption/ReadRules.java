@@ -70,11 +70,11 @@ public final class ReadRules {
         if (overlap.replicas() <= 0 && alters.isAlteredSince(write.partition(), wasOnQuorum ? since : write.began())) {
             return Optional.of(AlterRules.altered(write.partition()));
         }
-        var open = gapsOf(write.partition()).between(since, ended).affecting(write, overlap.areQuorums());
+        var openGaps = gapsOf(write.partition()).between(since, ended).affecting(write, overlap.areQuorums());
         var firstOfEachCopy = new LinkedHashMap<NodeId, Gaps.Gap>();
-        open.forEach(gap -> firstOfEachCopy.putIfAbsent(gap.owner(), gap));
+        openGaps.forEach(gap -> firstOfEachCopy.putIfAbsent(gap.owner(), gap));
         int copies = firstOfEachCopy.size();
-        boolean isRestored = copies == 1 && isRepaired(write, open.get(open.size() - 1), began);
+        boolean isRestored = copies == 1 && isRepaired(write, openGaps.get(openGaps.size() - 1), began);
         if (copies == 0 || copies < overlap.replicas() || isRestored) {
             return Optional.empty();
         }
@@ -101,8 +101,8 @@ public final class ReadRules {
             long missing,
             List<Increment> acknowledged,
             ToLongFunction<Partition> valueOf) {
-        var open = gapsOf(partition).between(since, ring.now());
-        var lost = open.losing(missing, acknowledged, valueOf).map(Gaps.Gap::exemption);
+        var openGaps = gapsOf(partition).between(since, ring.now());
+        var lost = openGaps.losing(missing, acknowledged, valueOf).map(Gaps.Gap::exemption);
         if (lost.isPresent() || !mayQuorumsBeDisjoint(partition, since)) {
             return lost;
         }
@@ -110,8 +110,8 @@ public final class ReadRules {
                 .filter(increment -> !alters.isAlteredSince(partition, increment.began()))
                 .toList();
         long missingLater = missing - (acknowledged.size() - later.size());
-        boolean isExplained =
-                missingLater <= 0 || open.losing(missingLater, later, valueOf).isPresent();
+        boolean isExplained = missingLater <= 0
+                || openGaps.losing(missingLater, later, valueOf).isPresent();
         return isExplained ? Optional.of(AlterRules.altered(partition)) : Optional.empty();
     }
 

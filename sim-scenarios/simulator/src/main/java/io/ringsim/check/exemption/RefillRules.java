@@ -50,7 +50,7 @@ public final class RefillRules {
     /** Returns the exemption for a repair or rebuild that was to fill the gained ranges, but may not have. */
     private static Optional<Exemption> missedRefill(RingInspector ring, NodeId node, TrackedOperation gain) {
         // An alter whose coordinator crashed can take effect after the repair that was to follow it.
-        for (var refill : gain.wasInterrupted() ? ring.operations() : unfinished(ring)) {
+        for (var refill : gain.wasInterrupted() ? ring.operations() : unfinishedRefills(ring)) {
             boolean wouldFill =
                     refill.is(Repair.class) || (refill.is(Rebuild.class) && sharesGapsOf(ring, node, refill.node()));
             if (wouldFill && refill.started().compareTo(gain.started()) >= 0) {
@@ -109,7 +109,7 @@ public final class RefillRules {
 
     /** Returns the unfinished repair of one of the given replicas that began after a time. */
     static Optional<Exemption> unfinishedRepair(RingInspector ring, List<NodeId> replicas, Duration since) {
-        return unfinished(ring).stream()
+        return unfinishedRefills(ring).stream()
                 .filter(repair -> repair.is(Repair.class)
                         && replicas.contains(repair.node())
                         && repair.started().compareTo(since) > 0)
@@ -122,7 +122,7 @@ public final class RefillRules {
         return Rule.RESTORED_SNAPSHOT.because(load.node() + " loaded a snapshot that has the row");
     }
 
-    private static List<TrackedOperation> unfinished(RingInspector ring) {
+    private static List<TrackedOperation> unfinishedRefills(RingInspector ring) {
         var last = new TreeMap<String, TrackedOperation>();
         for (var operation : ring.operations()) {
             if (operation.has(Effect.REFILLS_REPLICAS)) {

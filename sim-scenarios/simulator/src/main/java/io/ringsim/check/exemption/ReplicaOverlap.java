@@ -23,8 +23,8 @@ public final class ReplicaOverlap {
         static final Reach ALL = new Reach(ConsistencyLevel.ALL, "");
     }
 
-    private final ReplicationStrategy first;
-    private final ReplicationStrategy last;
+    private final ReplicationStrategy firstStrategy;
+    private final ReplicationStrategy lastStrategy;
     private final TokenRing ring;
 
     /** The number of nodes in each datacenter that have been replicas. A node that regains the key counts again. */
@@ -36,8 +36,8 @@ public final class ReplicaOverlap {
      * @param strategies a single strategy unless the keyspace was altered between the requests
      */
     public ReplicaOverlap(List<ReplicationStrategy> strategies, TokenRing ring) {
-        this.first = strategies.get(0);
-        this.last = strategies.get(strategies.size() - 1);
+        this.firstStrategy = strategies.get(0);
+        this.lastStrategy = strategies.get(strategies.size() - 1);
         this.ring = ring;
         Map<String, Integer> before = Collections.emptyMap();
         for (var strategy : strategies) {
@@ -61,33 +61,37 @@ public final class ReplicaOverlap {
     public int of(Reach earlier, Reach later) {
         int replicaCount =
                 replicas.values().stream().mapToInt(Integer::intValue).sum();
-        int most = count(earlier, first) + count(later, last) - replicaCount;
+        int overlap = requiredResponses(earlier, firstStrategy) + requiredResponses(later, lastStrategy) - replicaCount;
         for (var datacenter : replicas.entrySet()) {
             var name = datacenter.getKey();
-            most = Math.max(most, countIn(name, earlier, first) + countIn(name, later, last) - datacenter.getValue());
+            overlap = Math.max(
+                    overlap,
+                    requiredResponsesIn(name, earlier, firstStrategy)
+                            + requiredResponsesIn(name, later, lastStrategy)
+                            - datacenter.getValue());
         }
-        return most;
+        return overlap;
     }
 
     /** Returns whether the request needs a majority, also of one datacenter, and more than one replica. */
     boolean isQuorum(Reach reach) {
-        return count(reach, last) > 1 && of(reach, reach) > 0;
+        return requiredResponses(reach, lastStrategy) > 1 && of(reach, reach) > 0;
     }
 
     /** Returns the number of replicas that must respond. A write at ANY may exist only as a hint, so it counts as 0. */
-    private int count(Reach reach, ReplicationStrategy strategy) {
+    private int requiredResponses(Reach reach, ReplicationStrategy strategy) {
         int required = reach.level().required(strategy, ring, reach.datacenter());
         return reach.level() == ConsistencyLevel.ANY ? 0 : Math.min(strategy.replicationFactor(ring), required);
     }
 
-    private int countIn(String datacenter, Reach reach, ReplicationStrategy strategy) {
+    private int requiredResponsesIn(String datacenter, Reach reach, ReplicationStrategy strategy) {
         int factor = factors(strategy).getOrDefault(datacenter, 0);
         if (reach.level().isLocal()) {
-            return reach.datacenter().equals(datacenter) ? Math.min(factor, count(reach, strategy)) : 0;
+            return reach.datacenter().equals(datacenter) ? Math.min(factor, requiredResponses(reach, strategy)) : 0;
         }
         if (reach.level() == ConsistencyLevel.EACH_QUORUM) {
             return factor == 0 ? 0 : factor / 2 + 1;
         }
-        return Math.max(0, count(reach, strategy) - (strategy.replicationFactor(ring) - factor));
+        return Math.max(0, requiredResponses(reach, strategy) - (strategy.replicationFactor(ring) - factor));
     }
 }

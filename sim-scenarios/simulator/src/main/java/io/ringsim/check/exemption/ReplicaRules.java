@@ -34,7 +34,7 @@ import java.util.function.Predicate;
  */
 public final class ReplicaRules {
     /** The time beyond the write timeout within which a coordinator has stored the hints of a write. */
-    private static final Duration HINTING = Duration.ofSeconds(3);
+    private static final Duration HINT_STORAGE_TIME = Duration.ofSeconds(3);
 
     private static final Duration NEVER = Duration.ofNanos(-1);
 
@@ -159,7 +159,7 @@ public final class ReplicaRules {
 
     /** A write of a batch can be lost after its replay: with the replicas that had it, or as the hint of a departing node. */
     private Optional<Exemption> lostPart(AcknowledgedWrite part) {
-        for (var replica : everReplicas(part)) {
+        for (var replica : allReplicasOfRun(part)) {
             if (hasDiedSince(part, replica)) {
                 return Optional.of(
                         Rule.DEAD_REPLICA.because(replica + " died for good, and may have had the only copy"));
@@ -182,11 +182,11 @@ public final class ReplicaRules {
         if (write.isOnReplica(history)) {
             return Optional.empty();
         }
-        return new GapRules(history, write.partition())
-                .find().affecting(write, false).stream()
-                        .map(Gaps.Gap::exemption)
-                        .filter(cause -> cause.rule() == Rule.REPORTED_MISSING || cause.rule() == Rule.NOT_STREAMED)
-                        .findFirst();
+        var gaps = new GapRules(history, write.partition()).find();
+        return gaps.affecting(write, false).stream()
+                .map(Gaps.Gap::exemption)
+                .filter(cause -> cause.rule() == Rule.REPORTED_MISSING || cause.rule() == Rule.NOT_STREAMED)
+                .findFirst();
     }
 
     // Durability
@@ -220,7 +220,7 @@ public final class ReplicaRules {
     /** A node may delete a key while it is no replica, and gets the key by streaming when it becomes one again. */
     private Optional<Exemption> formerReplica(AcknowledgedWrite write, NodeId node) {
         var partition = write.partition();
-        var cleaned = lastEnd(
+        var lastCleanupEnd = lastEnd(
                 operation -> operation.is(Cleanup.class) && operation.node().equals(node));
         boolean isSetAside = ring.node(node)
                 .oldCopies()
@@ -228,7 +228,7 @@ public final class ReplicaRules {
                         write.began(),
                         partition.table().keyspace(),
                         partition.key().token());
-        boolean mayBeDeleted = isSetAside || !write.isAfter(cleaned);
+        boolean mayBeDeleted = isSetAside || !write.isAfter(lastCleanupEnd);
         return Rule.FORMER_REPLICA.when(
                 mayBeDeleted && !wasReplica(write, node, Duration.ZERO),
                 node + " was cleaned up, and was not a replica of the key throughout");
@@ -270,7 +270,7 @@ public final class ReplicaRules {
                 || history.processes().wasResponsive(replica, Duration.ZERO, ring.now())) {
             return Optional.empty();
         }
-        return RefillRules.unfinishedRepair(ring, everReplicas(write), write.began());
+        return RefillRules.unfinishedRepair(ring, allReplicasOfRun(write), write.began());
     }
 
     /** The hint that a replica was owed has been destroyed, in the coordinator's memory or on a disk. */
@@ -350,7 +350,7 @@ public final class ReplicaRules {
     Duration hintedAt(AcknowledgedWrite write) {
         var coordinator = ring.node(write.coordinator().orElseThrow());
         var timeout = coordinator.tuningAt(write.began()).requests().writeRequestTimeout();
-        return write.ended().plus(timeout).plus(HINTING);
+        return write.ended().plus(timeout).plus(HINT_STORAGE_TIME);
     }
 
     /** The batchlog is on any two peers of the coordinator, and the client cannot tell on which. */
@@ -381,7 +381,7 @@ public final class ReplicaRules {
 
     /** A new replica cannot stream what its source has lost. */
     private Optional<Exemption> lossAtSource(AcknowledgedWrite write) {
-        for (var source : everReplicas(write)) {
+        for (var source : allReplicasOfRun(write)) {
             var lost = unsyncedWrite(write, source);
             if (lost.isPresent()) {
                 return Optional.of(Rule.LOSS_AT_SOURCE.because(lost.get().evidence()));
@@ -392,7 +392,7 @@ public final class ReplicaRules {
 
     /** A replacement streams from enough replicas to find each write of a quorum, and no more. */
     private Optional<Exemption> deadReplica(AcknowledgedWrite write, NodeId replica) {
-        for (var dead : everReplicas(write)) {
+        for (var dead : allReplicasOfRun(write)) {
             // A node that replaces itself may have received the write after the acknowledgement, and so got no hint.
             boolean mayHaveHad =
                     write.acknowledgedBy().isEmpty() || write.acknowledgedBy().contains(dead) || dead.equals(replica);
@@ -460,7 +460,7 @@ public final class ReplicaRules {
 
     /** A repair compares the replicas that its coordinator knew when it began. */
     private Optional<Exemption> movedDuringRepair(AcknowledgedWrite write, TrackedOperation repair) {
-        boolean hasMoved = !everReplicas(write).stream().allMatch(node -> wasReplica(write, node, Duration.ZERO));
+        boolean hasMoved = !allReplicasOfRun(write).stream().allMatch(node -> wasReplica(write, node, Duration.ZERO));
         boolean beganEarly = repair.started().compareTo(lastMove(write, any -> true)) <= 0
                 || alters.isAlteredSince(write.partition(), repair.started())
                 || protocol.mayUseOldRing(rings, repair);
@@ -474,16 +474,17 @@ public final class ReplicaRules {
         if (!holders.isEmpty() && holders.stream().allMatch(node -> hasDiedSince(write, node))) {
             return Optional.of(Rule.DEAD_REPLICA.because("every replica that acknowledged the write died for good"));
         }
-        var replicas = everReplicas(write);
+        var replicas = allReplicasOfRun(write);
         if (!holders.isEmpty() && Collections.disjoint(holders, replicas)) {
             return protocol.staleView(this, write, replicas.get(0));
         }
         Optional<Exemption> lost = Optional.empty();
         for (var node : holders) {
             var lostOnNode = unsyncedWrite(write, node);
-            if (lostOnNode.isEmpty()
+            boolean stillHasWrite = lostOnNode.isEmpty()
                     && write.acknowledgedBy().contains(node)
-                    && wasReplica(write, node, Duration.ZERO)) {
+                    && wasReplica(write, node, Duration.ZERO);
+            if (stillHasWrite) {
                 return Optional.empty();
             }
             lost = lost.or(() -> lostOnNode);
@@ -516,7 +517,7 @@ public final class ReplicaRules {
     }
 
     /** Returns the nodes that have replicated the write's key at any time of the run. */
-    private List<NodeId> everReplicas(AcknowledgedWrite write) {
+    private List<NodeId> allReplicasOfRun(AcknowledgedWrite write) {
         return rings.replicasSince(Duration.ZERO, write.partition()).stream()
                 .flatMap(List::stream)
                 .distinct()

@@ -84,8 +84,10 @@ public enum Rule {
 
     /** An operation has skipped the key, because an earlier attempt had streamed it before the write. */
     SKIPPED_RANGE,
+
     /** A coordinator did not know a joining node that had begun to stream, usually because it had evicted the node. */
     EVICTED_JOINER,
+
     /** A replica with a full disk has rejected a write, for which it gets no hint. */
     REJECTED_WRITE,
 

@@ -38,7 +38,7 @@ public record StreamRules(
         Set<FailureCause> causesOfOutdatedRing,
         boolean survivesSchemaChanges) {
     /** The impacts that lose or delay any message on their links. */
-    private static final Set<Impact> ON_PACKETS =
+    private static final Set<Impact> PACKET_IMPACTS =
             EnumSet.of(Impact.PARTITION, Impact.HOLD, Impact.LOSS, Impact.DELAY, Impact.BANDWIDTH);
 
     /**
@@ -77,7 +77,7 @@ public record StreamRules(
                     Rule.STREAM_END_STOPPED.because(session.stoppedEnd().get() + " was not running"));
         }
         for (var operation : runningAt(session.failed())) {
-            if (takesPart(operation.restarted(), session)) {
+            if (containsEndOf(operation.restarted(), session)) {
                 return Optional.of(Rule.STREAM_END_STOPPED.because("an end was being restarted"));
             }
         }
@@ -132,7 +132,7 @@ public record StreamRules(
                 Rule.DAMAGED_FILE_STREAMED,
                 fault -> fault.impact() == Impact.FILES
                         && fault.started().compareTo(session.failed()) <= 0
-                        && takesPart(holdersOfFiles(fault), session));
+                        && containsEndOf(holdersOfFiles(fault), session));
     }
 
     /** The capacity of a modelled disk is an input of the scenario, so it can be too small without a fault. */
@@ -173,8 +173,8 @@ public record StreamRules(
 
     private Optional<Exemption> abortedReplacement(Failure session) {
         boolean isAborted = operations.stream()
-                .anyMatch(removal ->
-                        removal.started().compareTo(session.failed()) <= 0 && takesPart(removal.aborted(), session));
+                .anyMatch(removal -> removal.started().compareTo(session.failed()) <= 0
+                        && containsEndOf(removal.aborted(), session));
         boolean hasLostRanges = session.causes().contains(FailureCause.CANCELLED)
                 || session.causes().contains(FailureCause.NOT_A_REPLICA);
         return Rule.ABORTED_REPLACEMENT.when(
@@ -200,15 +200,15 @@ public record StreamRules(
 
     private static boolean breaksConnection(Period fault, Failure session) {
         if (fault.impact() == Impact.PAUSED) {
-            return takesPart(fault.target().nodes(), session);
+            return containsEndOf(fault.target().nodes(), session);
         }
-        boolean isOnPackets = ON_PACKETS.contains(fault.impact()) || fault.impact() == Impact.RESET;
+        boolean isOnPackets = PACKET_IMPACTS.contains(fault.impact()) || fault.impact() == Impact.RESET;
         return isOnPackets && fault.isOn(session.node(), session.peer());
     }
 
     private static boolean breaksSession(Period fault, Failure session) {
         if (fault.impact() == Impact.DISK) {
-            return takesPart(fault.target().nodes(), session);
+            return containsEndOf(fault.target().nodes(), session);
         }
         return fault.impact() == Impact.STREAM_MESSAGES
                 && fault.hasMatched()
@@ -219,15 +219,15 @@ public record StreamRules(
     private static boolean hidesRing(Period fault, Failure session) {
         var target = fault.target();
         if (fault.impact() == Impact.PAUSED || fault.impact() == Impact.STOPPED) {
-            return takesPart(target.nodes(), session);
+            return containsEndOf(target.nodes(), session);
         }
-        boolean losesGossip = ON_PACKETS.contains(fault.impact())
+        boolean losesGossip = PACKET_IMPACTS.contains(fault.impact())
                 || (fault.impact() == Impact.MEMBERSHIP_MESSAGES && fault.hasMatched());
         // The links of a single group lead to all other nodes.
-        return losesGossip && (target.groups().size() < 2 || takesPart(target.nodes(), session));
+        return losesGossip && (target.groups().size() < 2 || containsEndOf(target.nodes(), session));
     }
 
-    private static boolean takesPart(Collection<NodeId> nodes, Failure session) {
+    private static boolean containsEndOf(Collection<NodeId> nodes, Failure session) {
         return nodes.contains(session.node()) || nodes.contains(session.peer());
     }
 

@@ -3,6 +3,7 @@ package io.ringsim.check.expectation;
 import io.ringsim.input.Suggestion;
 import io.ringsim.metric.Metric;
 import io.ringsim.metric.MetricTable;
+import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.DocumentedLoss;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.OperatorAction;
@@ -97,33 +98,29 @@ public final class Expectations {
                 var operation =
                         text.substring(0, text.length() - target.length()).replace("rolling-", "");
                 var nodes = symbols.target(keys.with(key, target).value(key).orElseThrow(), key);
-                var operated = nodes.stream()
-                        .filter(node -> symbols.timeline().stream()
-                                .anyMatch(step -> OperatorAction.matches(step, operation.strip(), node)))
+                var nodesWithStep = nodes.stream()
+                        .filter(node -> hasStep(operation.strip(), node, symbols))
                         .toList();
-                return (operated.isEmpty() ? nodes : operated)
-                        .stream().map(node -> keys.with(key, operation + node)).toList();
+                var selected = nodesWithStep.isEmpty() ? nodes : nodesWithStep;
+                return selected.stream()
+                        .map(node -> keys.with(key, operation + node))
+                        .toList();
             }
         }
         return List.of(keys);
     }
 
+    private static boolean hasStep(String operation, NodeId node, ScenarioSymbols symbols) {
+        return symbols.timeline().stream().anyMatch(step -> OperatorAction.matches(step, operation, node));
+    }
+
     /** Parses an expectation. Reports errors and returns empty if it is invalid or can never match. */
     private static Optional<? extends Expectation> read(Keys keys, ScenarioSymbols symbols) {
-        var named = Stream.concat(KINDS.keySet().stream(), ThresholdReader.keys().stream())
+        var knownKinds = Stream.concat(KINDS.keySet().stream(), ThresholdReader.keys().stream())
                 .toList();
-        var kinds = new ArrayList<>(named);
-        keys.unread().stream()
-                .filter(key -> !symbols.metrics().find(key).isEmpty())
-                .forEach(kinds::add);
-        kinds.removeIf(key -> keys.peek(key).isEmpty());
-        if (kinds.size() > 1
-                && kinds.stream().anyMatch(key -> !KINDS.containsKey(key))
-                && keys.peek("state").isEmpty()) {
-            kinds.remove(ReachesState.KEY); // it selects the node of a metric
-        }
+        var kinds = presentKinds(keys, knownKinds, symbols);
         if (kinds.isEmpty()) {
-            reportMissingKind(keys, named, symbols);
+            reportMissingKind(keys, knownKinds, symbols);
             return Optional.empty();
         }
         if (kinds.size() > 1) {
@@ -134,6 +131,22 @@ public final class Expectations {
         return kind == null
                 ? ThresholdReader.read(kinds.get(0), keys, symbols)
                 : kind.form().readAll(keys, symbols);
+    }
+
+    /** Returns the keys of an entry that name a kind of expectation or a metric. */
+    private static List<String> presentKinds(Keys keys, List<String> knownKinds, ScenarioSymbols symbols) {
+        var kinds = new ArrayList<>(knownKinds);
+        keys.unread().stream()
+                .filter(key -> !symbols.metrics().find(key).isEmpty())
+                .forEach(kinds::add);
+        kinds.removeIf(key -> keys.peek(key).isEmpty());
+
+        // Next to a metric, and without a state, the key "node" only selects the node of that metric.
+        boolean hasMetric = kinds.stream().anyMatch(key -> !KINDS.containsKey(key));
+        if (kinds.size() > 1 && hasMetric && keys.peek("state").isEmpty()) {
+            kinds.remove(ReachesState.KEY);
+        }
+        return kinds;
     }
 
     /** Treats the first key that is not an option as a misspelled kind or metric. */

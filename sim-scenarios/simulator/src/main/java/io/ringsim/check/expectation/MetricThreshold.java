@@ -65,16 +65,11 @@ public record MetricThreshold(
         if (max.isEmpty() || !query.metric().name().endsWith(MetricTable.PEAK_DISK)) {
             return Optional.empty();
         }
-        var worst = new MetricThreshold(
-                        MetricTable.WORST_DISK,
-                        Optional.empty(),
-                        max,
-                        selector,
-                        Optional.of(query.subject())
-                                .filter(name -> !name.isEmpty())
-                                .map(NodeId::new),
-                        Optional.empty())
-                .evaluate(run);
+        var subject =
+                Optional.of(query.subject()).filter(name -> !name.isEmpty()).map(NodeId::new);
+        var worstCase =
+                new MetricThreshold(MetricTable.WORST_DISK, Optional.empty(), max, selector, subject, Optional.empty());
+        var worst = worstCase.evaluate(run);
         if (worst.holds() || !evaluate(run).holds()) {
             return Optional.empty();
         }
@@ -135,39 +130,58 @@ public record MetricThreshold(
 
     /** Returns the value of the worst phase, and names the phases that have too few requests. The other bound applies to the whole run. */
     private Reading inWorstPhase(MetricQuery query, Reading whole, double bound, Measurements run) {
-        int sign = query.metric().direction() == Metric.Direction.LOWER_IS_BETTER ? 1 : -1;
+        int sign = signOfWorse(query);
         boolean missesOtherBound = excess(query, whole.value()) > ROUNDING && sign * whole.value() < sign * bound;
         var worst = whole;
         var unchecked = new StringJoiner(" or ", "; not checked ", " (too few requests)").setEmptyValue("");
         var readings = query.readPhases(bound, run);
-        boolean differ =
+        boolean phasesDiffer =
                 readings.values().stream().anyMatch(reading -> reading.hasValue() && reading.value() != whole.value());
         for (var entry : readings.entrySet()) {
             var phase = entry.getKey();
             var reading = entry.getValue();
             if (!reading.hasValue()) {
                 unchecked.add(phase.word());
-            } else if (!missesOtherBound && differ && sign * reading.value() >= sign * worst.value()) {
+            } else if (!missesOtherBound && phasesDiffer && sign * reading.value() >= sign * worst.value()) {
                 var from = Objects.requireNonNull(run.phases().get(phase)).from();
                 worst = new Reading(
                         reading.value(), (reading.detail() + " " + phase.describe()).strip(), Optional.of(from));
             }
         }
-        if (excess(query, worst.value()) <= ROUNDING) {
+
+        if (isWithinBounds(query, worst)) {
             worst = query.readFinalState(run)
-                    .filter(last -> sign * (last.value() - bound) > ROUNDING)
+                    .filter(last -> isWorseThan(query, last, bound))
                     .orElse(worst);
         }
-        if (excess(query, worst.value()) <= ROUNDING) {
-            var worstPart = new WorstWindow(query, worst);
-            query.readParts(bound, run, (part, reading) -> {
-                if (sign * (reading.value() - bound) > ROUNDING) {
-                    worstPart.add(part, reading);
-                }
-            });
-            worst = worstPart.reading;
+        if (isWithinBounds(query, worst)) {
+            worst = worstPartBeyond(query, bound, run, worst);
         }
         return new Reading(worst.value(), worst.detail() + unchecked, worst.at());
+    }
+
+    /** Returns the reading of the worst part of the run that misses the bound, or the fallback if no part does. */
+    private Reading worstPartBeyond(MetricQuery query, double bound, Measurements run, Reading fallback) {
+        var worst = new WorstWindow(query, fallback);
+        query.readParts(bound, run, (part, reading) -> {
+            if (isWorseThan(query, reading, bound)) {
+                worst.add(part, reading);
+            }
+        });
+        return worst.reading;
+    }
+
+    private boolean isWithinBounds(MetricQuery query, Reading reading) {
+        return excess(query, reading.value()) <= ROUNDING;
+    }
+
+    private static boolean isWorseThan(MetricQuery query, Reading reading, double bound) {
+        return signOfWorse(query) * (reading.value() - bound) > ROUNDING;
+    }
+
+    /** Returns 1 if higher values of the metric are worse, and -1 otherwise. */
+    private static int signOfWorse(MetricQuery query) {
+        return query.metric().direction() == Metric.Direction.LOWER_IS_BETTER ? 1 : -1;
     }
 
     /** Returns whether the verdict depends on a gauge's value in each window. The highest peak is the same without windows. */
@@ -190,15 +204,17 @@ public record MetricThreshold(
     @Override
     public Finding evaluate(Observations run) {
         var measurements = run.measurements();
-        var ofAll = evaluate(run, measurements, "");
+        var overallFinding = evaluate(run, measurements, "");
         boolean isSlo = (min.isEmpty() || max.isEmpty())
                 && boundOfSlo(query(measurements.table())).isPresent();
-        if (!ofAll.holds() || !isSlo || measurements.declared().series().isEmpty()) {
-            return ofAll;
+        if (!overallFinding.holds()
+                || !isSlo
+                || measurements.declared().series().isEmpty()) {
+            return overallFinding;
         }
         // Declared traffic outweighs a workload by far, and would hide all its failures.
-        var ofWorkloads = evaluate(run, measurements.withoutDeclared(), "; in the workloads");
-        return ofWorkloads.missed().isPresent() ? ofWorkloads : ofAll;
+        var workloadFinding = evaluate(run, measurements.withoutDeclared(), "; in the workloads");
+        return workloadFinding.missed().isPresent() ? workloadFinding : overallFinding;
     }
 
     private Finding evaluate(Observations run, Measurements measurements, String suffix) {
@@ -211,31 +227,43 @@ public record MetricThreshold(
         if (!reading.hasValue()) {
             return new Finding(name(), false, !isComplete, "no value, because " + reading.detail());
         }
-        double value = reading.value();
-        boolean holds = excess(query, value) <= ROUNDING;
-        boolean isAbove = !holds && max.isPresent() && value > query.parse(max.get());
-        boolean staysOutside =
-                window.isPresent() ? !holds : isAbove && query.row().growth() != MetricTable.Growth.NONE;
-        var text = query.metric().format(value);
-        var missed = Optional.<MissedThreshold>empty();
-        if (!holds) {
-            double bound = query.parse((isAbove ? max : min).orElseThrow());
-            text = text.equals(query.metric().format(bound)) ? text + " (" + Metric.plain(value) + ")" : text;
-            boolean isWorse = isAbove == (query.metric().direction() == Metric.Direction.LOWER_IS_BETTER);
-            missed = isOfClients && isWorse ? Optional.of(new MissedThreshold(metric)) : missed;
-        }
-        var detail = (text + " " + reading.detail()).strip().replace(" ;", ";") + suffix;
+
+        boolean holds = isWithinBounds(query, reading);
         var gap = query.timeWithoutCoordinator(measurements);
-        if (gap.toSeconds() > 0 && holds) {
-            return new Finding(
-                    name(),
-                    false,
-                    false,
-                    "no value for " + Amounts.duration(gap)
-                            + ", because the datacenter had no coordinator; remove dc to judge clients that fail over");
+        if (holds && gap.toSeconds() > 0) {
+            var detail = "no value for " + Amounts.duration(gap)
+                    + ", because the datacenter had no coordinator; remove dc to judge clients that fail over";
+            return new Finding(name(), false, false, detail);
         }
-        var decided = holds ? Optional.<Duration>empty() : reading.at();
-        return new Finding(name(), holds, !isComplete && !staysOutside, detail, decided, Optional.empty(), missed);
+        if (holds) {
+            var detail = withDetail(query.metric().format(reading.value()), reading) + suffix;
+            return new Finding(name(), true, !isComplete, detail, Optional.empty(), Optional.empty(), Optional.empty());
+        }
+        return failure(query, reading, isComplete, suffix);
+    }
+
+    /** Returns the finding for a reading that is outside the bounds. */
+    private Finding failure(MetricQuery query, Reading reading, boolean isComplete, String suffix) {
+        double value = reading.value();
+        boolean isAbove = max.isPresent() && value > query.parse(max.get());
+        boolean staysOutside = window.isPresent() || (isAbove && query.row().growth() != MetricTable.Growth.NONE);
+
+        double bound = query.parse((isAbove ? max : min).orElseThrow());
+        var text = query.metric().format(value);
+        if (text.equals(query.metric().format(bound))) {
+            text += " (" + Metric.plain(value) + ")";
+        }
+
+        boolean isOfClients = query.row().source() == MetricTable.Source.REQUESTS;
+        boolean isWorse = isAbove == (query.metric().direction() == Metric.Direction.LOWER_IS_BETTER);
+        var missed =
+                isOfClients && isWorse ? Optional.of(new MissedThreshold(metric)) : Optional.<MissedThreshold>empty();
+        var detail = withDetail(text, reading) + suffix;
+        return new Finding(name(), false, !isComplete && !staysOutside, detail, reading.at(), Optional.empty(), missed);
+    }
+
+    private static String withDetail(String value, Reading reading) {
+        return (value + " " + reading.detail()).strip().replace(" ;", ";");
     }
 
     /** Returns the reading of the worst window or phase, if the threshold applies to each, and otherwise of the whole time. */
@@ -246,12 +274,11 @@ public record MetricThreshold(
             query.slide(window.get(), measurements, worst::add);
             reading = worst.reading;
         }
-        var ofPhases = boundOfPhases(query);
-        if (ofPhases.isPresent()
-                && reading.hasValue()
-                && (measurements.phases().size() > 1
-                        || !measurements.extension().isEmpty())) {
-            reading = inWorstPhase(query, reading, ofPhases.get(), measurements);
+        var phaseBound = boundOfPhases(query);
+        boolean hasParts =
+                measurements.phases().size() > 1 || !measurements.extension().isEmpty();
+        if (phaseBound.isPresent() && reading.hasValue() && hasParts) {
+            reading = inWorstPhase(query, reading, phaseBound.get(), measurements);
         }
         return reading;
     }

@@ -88,8 +88,8 @@ public record OperationEnds(String operation, NodeId node, Outcome outcome, Opti
     }
 
     @Override
-    public boolean expectsOutcome(String ended, NodeId on, Outcome as) {
-        return ended.equals(operation) && on.equals(node) && as == outcome;
+    public boolean expectsOutcome(String actualOperation, NodeId actualNode, Outcome actualOutcome) {
+        return actualOperation.equals(operation) && actualNode.equals(node) && actualOutcome == outcome;
     }
 
     @Override

@@ -55,12 +55,8 @@ public record ReachesState(NodeId node, NodeState state, Optional<Duration> with
         var name = node + " is " + state + TimeLimits.format(within);
         var removed = run.removalOf(node).flatMap(TrackedOperation::ended);
         if (removed.isPresent() && state == NodeState.LEFT) {
-            return new Finding(
-                            name,
-                            !TimeLimits.isLate(removed.get(), within),
-                            false,
-                            "removed at " + TimeLimits.format(removed.get()))
-                    .since(removed);
+            var detail = "removed at " + TimeLimits.format(removed.get());
+            return new Finding(name, !TimeLimits.isLate(removed.get(), within), false, detail).since(removed);
         }
         boolean isOpen = !TimeLimits.isLate(run.ring().now(), within);
         var history = run.modesOf(node);
@@ -69,12 +65,10 @@ public record ReachesState(NodeId node, NodeState state, Optional<Duration> with
         }
         var last = history.get(history.size() - 1);
         if (last.mode() != state.mode()) {
-            return new Finding(
-                            name,
-                            false,
-                            isOpen,
-                            "the node has been " + last.mode() + " since " + TimeLimits.format(last.at()))
-                    .since(within.filter(late -> late.compareTo(run.ring().now()) < 0));
+            var detail = "the node has been " + last.mode() + " since " + TimeLimits.format(last.at());
+            var missedDeadline =
+                    within.filter(deadline -> deadline.compareTo(run.ring().now()) < 0);
+            return new Finding(name, false, isOpen, detail).since(missedDeadline);
         }
         if (run.ring().isMemberWithEmptyDisk(node)) {
             return new Finding(name, false, isOpen, "the node has restarted with an empty disk, and cannot rejoin");

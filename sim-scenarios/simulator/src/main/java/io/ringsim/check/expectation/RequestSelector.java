@@ -16,6 +16,7 @@ import io.ringsim.workload.Workload;
 import io.ringsim.yaml.InlineYaml;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.MappingSchema;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -23,21 +24,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The requests, and the time, to which a {@link MetricThreshold} applies: those that are in all of the given groups. */
 public record RequestSelector(SortedMap<Dimension, String> groups) {
-    static final List<Dimension> DIMENSIONS =
-            Stream.of(Dimension.values()).filter(by -> by != Dimension.ERROR).toList();
+    static final List<Dimension> DIMENSIONS = Stream.of(Dimension.values())
+            .filter(dimension -> dimension != Dimension.ERROR)
+            .toList();
 
     static final Form<RequestSelector> FORM = new Form.Custom<>(shape(), RequestSelector::read, RequestSelector::write);
 
     /** A combination of properties that the requests of a scenario can have. */
-    private record Possible(String workload, RequestType type, ConsistencyLevel level, String datacenter) {
-        String of(Dimension by) {
-            return switch (by) {
+    private record RequestProfile(String workload, RequestType type, ConsistencyLevel level, String datacenter) {
+        String of(Dimension dimension) {
+            return switch (dimension) {
                 case WORKLOAD -> workload;
                 case TYPE -> type.toString();
                 case LEVEL -> level.name();
@@ -52,52 +55,63 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
 
     private static MappingSchema shape() {
         var shape = MappingSchema.EMPTY;
-        for (var by : DIMENSIONS) {
-            shape = shape.optionalKey(key(by), "{ \"type\": \"string\" }");
+        for (var dimension : DIMENSIONS) {
+            shape = shape.optionalKey(key(dimension), "{ \"type\": \"string\" }");
         }
         return shape;
     }
 
     /** Returns the key of a selector, which is the same as in a workload. */
-    static String key(Dimension by) {
-        return switch (by) {
+    static String key(Dimension dimension) {
+        return switch (dimension) {
             case LEVEL -> "consistency";
             case DATACENTER -> "dc";
-            default -> by.word();
+            default -> dimension.word();
         };
     }
 
     /** Reads the selector, and reports an error if no request of the scenario can match it. */
     private static Optional<RequestSelector> read(Keys keys, ScenarioSymbols symbols) {
         var groups = new TreeMap<Dimension, String>();
-        var possible = possible(symbols.timeline(), symbols.workloads(), symbols.traffic(), symbols.datacenters());
-        for (var by : DIMENSIONS) {
-            keys.read(key(by), name -> {
-                        if (!by.isPhase()) {
-                            return narrow(by, name, possible, groups);
+        var possibleRequests =
+                possibleRequests(symbols.timeline(), symbols.workloads(), symbols.traffic(), symbols.datacenters());
+        for (var dimension : DIMENSIONS) {
+            keys.read(key(dimension), name -> {
+                        if (!dimension.isPhase()) {
+                            return narrow(dimension, name, possibleRequests, groups);
                         }
-                        return symbols.isInInvalidStep(name) ? name : step(by, name, symbols.timeline(), groups);
+                        return symbols.isInInvalidStep(name)
+                                ? name
+                                : requireValidPhase(dimension, name, symbols.timeline(), groups);
                     })
-                    .ifPresent(name -> groups.put(by, name));
+                    .ifPresent(name -> groups.put(dimension, name));
         }
         return Optional.of(new RequestSelector(groups));
     }
 
+    /** Returns the name of a group, and removes the possible requests that are not in that group. */
     private static String narrow(
-            Dimension by, String text, List<Possible> possible, SortedMap<Dimension, String> earlier) {
-        var names = possible.stream().map(request -> request.of(by)).distinct().toList();
+            Dimension dimension,
+            String text,
+            List<RequestProfile> possibleRequests,
+            SortedMap<Dimension, String> earlier) {
+        var names = possibleRequests.stream()
+                .map(request -> request.of(dimension))
+                .distinct()
+                .toList();
         var name = Suggestion.sameWord(text, names).orElse(text);
         // Without names, the workload is missing or invalid, which has its own error.
         if (!names.isEmpty() && !names.contains(name)) {
             throw new MalformedTextException(
-                    "no request" + new RequestSelector(earlier) + " has " + by.word() + " " + name,
+                    "no request" + new RequestSelector(earlier) + " has " + dimension.word() + " " + name,
                     Suggestion.remedy(name, names));
         }
-        possible.removeIf(request -> !request.of(by).equals(name));
+        possibleRequests.removeIf(request -> !request.of(dimension).equals(name));
         return name;
     }
 
-    private static String step(
+    /** Returns the label of a step, if requests can be both in the given phase of that step and in the earlier groups. */
+    private static String requireValidPhase(
             Dimension phase, String label, List<Step> timeline, SortedMap<Dimension, String> earlier) {
         var labels = timeline.stream().map(Step::label).distinct().toList();
         if (!labels.contains(label)) {
@@ -108,11 +122,7 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
             throw new MalformedTextException(
                     "no request is in two phases of '" + label + "'", "use one entry for each phase");
         }
-        if (phase == Dimension.BEFORE
-                && timeline.stream()
-                        .anyMatch(step -> step.label().equals(label)
-                                && step.start() instanceof Step.At at
-                                && at.time().isZero())) {
+        if (phase == Dimension.BEFORE && hasStepAt(label, Duration::isZero, timeline)) {
             throw new MalformedTextException(
                     "no request arrives before '" + label + "', which starts at 0s", "start the step later");
         }
@@ -133,6 +143,13 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
                 .allMatch(index -> follows(index, other, timeline));
     }
 
+    /** Returns whether a step with the label has a fixed start time that passes the test. */
+    private static boolean hasStepAt(String label, Predicate<Duration> isMatch, List<Step> timeline) {
+        return timeline.stream()
+                .filter(step -> step.label().equals(label))
+                .anyMatch(step -> step.start() instanceof Step.At at && isMatch.test(at.time()));
+    }
+
     private static boolean follows(int index, String other, List<Step> timeline) {
         var labels = timeline.stream().map(Step::label).toList();
         // The bound ends a cycle of references, which has its own error.
@@ -141,10 +158,7 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
             if (labels.get(index).equals(other)) {
                 return true;
             } else if (start instanceof Step.At at) {
-                return timeline.stream()
-                        .anyMatch(step -> step.label().equals(other)
-                                && step.start() instanceof Step.At first
-                                && first.time().compareTo(at.time()) <= 0);
+                return hasStepAt(other, time -> time.compareTo(at.time()) <= 0, timeline);
             } else if (start instanceof Step.Relative relative) {
                 index = relative.step().equals(Step.PREVIOUS) ? index - 1 : labels.indexOf(relative.step());
             } else {
@@ -156,42 +170,43 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
 
     /** Returns the workloads, request types, levels or datacenters that the requests of a scenario can have. */
     static List<String> names(
-            Dimension by,
+            Dimension dimension,
             List<Step> timeline,
             List<Workload> workloads,
             Map<TableId, TableTraffic> traffic,
             List<String> datacenters) {
-        return possible(timeline, workloads, traffic, datacenters).stream()
-                .map(request -> request.of(by))
+        return possibleRequests(timeline, workloads, traffic, datacenters).stream()
+                .map(request -> request.of(dimension))
                 .distinct()
                 .toList();
     }
 
-    private static List<Possible> possible(
+    private static List<RequestProfile> possibleRequests(
             List<Step> timeline,
             List<Workload> workloads,
             Map<TableId, TableTraffic> traffic,
             List<String> datacenters) {
-        var requests = new ArrayList<Possible>();
+        var requests = new ArrayList<RequestProfile>();
         if (!CqlStep.of(timeline).isEmpty()) {
             for (var type : List.of(RequestType.WRITE, RequestType.READ, RequestType.SCAN, RequestType.SCHEMA)) {
                 datacenters.forEach(datacenter ->
-                        requests.add(new Possible(CqlStep.WORKLOAD, type, ConsistencyLevel.QUORUM, datacenter)));
+                        requests.add(new RequestProfile(CqlStep.WORKLOAD, type, ConsistencyLevel.QUORUM, datacenter)));
             }
         }
         traffic.forEach((table, declared) -> {
             for (var type : List.of(RequestType.READ, RequestType.WRITE)) {
                 if ((type.isWrite() ? declared.writes() : declared.reads()).peak() > 0) {
                     datacenters.forEach(datacenter ->
-                            requests.add(new Possible(table.toString(), type, declared.level(), datacenter)));
+                            requests.add(new RequestProfile(table.toString(), type, declared.level(), datacenter)));
                 }
             }
         });
         for (var workload : workloads) {
-            for (var datacenter : homes(workload, timeline, datacenters)) {
+            for (var datacenter : clientDatacenters(workload, timeline, datacenters)) {
                 for (var type : RequestType.values()) {
                     workload.levelsOf(type)
-                            .forEach(level -> requests.add(new Possible(workload.name(), type, level, datacenter)));
+                            .forEach(level ->
+                                    requests.add(new RequestProfile(workload.name(), type, level, datacenter)));
                 }
             }
         }
@@ -199,18 +214,19 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
     }
 
     /** Returns the datacenters in which the clients of a workload start, and those to which they move. */
-    private static List<String> homes(Workload workload, List<Step> timeline, List<String> datacenters) {
-        var homes = new ArrayList<>(workload.datacenter().map(List::of).orElse(datacenters));
+    private static List<String> clientDatacenters(Workload workload, List<Step> timeline, List<String> datacenters) {
+        var clientDatacenters =
+                new ArrayList<>(workload.datacenter().map(List::of).orElse(datacenters));
         for (var step : timeline) {
             if (step.action() instanceof ClientStep.Move move && move.moves(workload)) {
-                homes.add(move.datacenter());
+                clientDatacenters.add(move.datacenter());
             }
         }
-        return homes;
+        return clientDatacenters;
     }
 
     private void write(InlineYaml yaml) {
-        groups.forEach((by, name) -> yaml.text(key(by), name));
+        groups.forEach((dimension, name) -> yaml.text(key(dimension), name));
     }
 
     /** Returns a suffix such as {@code " (level QUORUM, during partition)"}, which is empty for all requests. */

@@ -4,6 +4,7 @@ import io.ringsim.input.MalformedTextException;
 import io.ringsim.input.Suggestion;
 import io.ringsim.input.Units;
 import io.ringsim.metric.Metric;
+import io.ringsim.metric.MetricQuery;
 import io.ringsim.metric.MetricTable;
 import io.ringsim.metric.RequestStatistic;
 import io.ringsim.ring.NodeId;
@@ -84,6 +85,12 @@ final class ThresholdReader {
                     .where(MappingSchema.anyOf("min", "max"))
                     .json());
         }
+        schemas.add(shortFormSchema(withNode));
+        return schemas;
+    }
+
+    /** Returns the schema of an entry in which the key of the bound is an alias or the name of a metric. */
+    private static String shortFormSchema(MappingSchema withNode) {
         var shortForm = withNode;
         for (var alias : ALIASES.keySet()) {
             shortForm = shortForm.optionalKey(alias, "threshold");
@@ -96,9 +103,8 @@ final class ThresholdReader {
         var onlySelectors = "{ \"propertyNames\": "
                 + MappingSchema.enumOf(List.copyOf(withNode.keys().keySet())) + " }";
         var byName = "{ \"patternProperties\": { \"" + names + "\": { \"$ref\": \"#/$defs/threshold\" } }, ";
-        schemas.add(byName
-                + shortForm.where("{ \"not\": " + onlySelectors + " }").json().substring(1));
-        return schemas;
+        return byName
+                + shortForm.where("{ \"not\": " + onlySelectors + " }").json().substring(1);
     }
 
     static InlineYaml write(MetricThreshold threshold) {
@@ -126,13 +132,8 @@ final class ThresholdReader {
         boolean takesFraction = FRACTIONS.contains(key);
         var min = isSingle ? Optional.<String>empty() : bound("min", bounds, name, takesFraction, symbols);
         var max = bound(isSingle ? key : "max", bounds, name, takesFraction, symbols);
-        if (!isSingle
-                && !bounds.has("min")
-                && !bounds.has("max")
-                && bounds.misspelled(List.of("min", "max")).isEmpty()) {
-            var example =
-                    name.map(metric -> symbols.metrics().find(metric).get(0).example());
-            bounds.error("neither min nor max is given", "use max: " + example.orElse("LIMIT"));
+        if (!isSingle) {
+            requireAnyBound(bounds, name, symbols);
         }
         if (bounds != keys) {
             bounds.finish();
@@ -147,12 +148,21 @@ final class ThresholdReader {
         var threshold =
                 new MetricThreshold(name.get(), isMinimum ? max : min, isMinimum ? min : max, selector, node, window);
         try {
-            check(threshold, symbols);
+            validate(threshold, symbols);
             warnIfImprecise(threshold, key, keys, symbols);
             return Optional.of(threshold);
         } catch (MalformedTextException invalid) {
             keys.error(key, invalid.description(), invalid.remedy());
             return Optional.empty();
+        }
+    }
+
+    private static void requireAnyBound(Keys bounds, Optional<String> name, ScenarioSymbols symbols) {
+        boolean hasBound = bounds.has("min") || bounds.has("max");
+        if (!hasBound && bounds.misspelled(List.of("min", "max")).isEmpty()) {
+            var example =
+                    name.map(metric -> symbols.metrics().find(metric).get(0).example());
+            bounds.error("neither min nor max is given", "use max: " + example.orElse("LIMIT"));
         }
     }
 
@@ -206,35 +216,50 @@ final class ThresholdReader {
         });
     }
 
-    /** Rejects the selectors that the metric would ignore, and bounds that exclude every value. */
-    private static void check(MetricThreshold threshold, ScenarioSymbols symbols) {
-        var name = threshold.metric();
-        var ofName = symbols.metrics().find(name).get(0).groups();
+    private static void validate(MetricThreshold threshold, ScenarioSymbols symbols) {
         var query = ScenarioMetrics.requireCapacity(threshold.query(symbols.metrics()), symbols);
+        validateSelectors(threshold, query, symbols);
+        validateBounds(threshold, query, symbols);
+    }
+
+    /** Rejects the selectors that the metric would ignore. */
+    private static void validateSelectors(MetricThreshold threshold, MetricQuery query, ScenarioSymbols symbols) {
+        var name = threshold.metric();
+        var groupsInName = symbols.metrics().find(name).get(0).groups();
         var source = query.row().source();
         for (var by : threshold.selector().groups().keySet()) {
             var selector = RequestSelector.key(by);
-            KeyType.require(!ofName.containsKey(by), name + " already selects by " + selector, "remove " + selector);
+            KeyType.require(
+                    !groupsInName.containsKey(by), name + " already selects by " + selector, "remove " + selector);
             KeyType.require(
                     by.isPhase() || source == MetricTable.Source.REQUESTS,
                     selector + " selects client requests, which " + name + " does not measure",
                     "remove " + selector);
         }
+
+        boolean isPerNode =
+                source == MetricTable.Source.SESSIONS || (query.isOfDiskSpace() && source == MetricTable.Source.GAUGES);
         KeyType.require(
-                threshold.node().isEmpty()
-                        || source == MetricTable.Source.SESSIONS
-                        || (query.isOfDiskSpace() && source == MetricTable.Source.GAUGES),
+                threshold.node().isEmpty() || isPerNode,
                 name + " cannot be limited to one node",
                 "remove node; it applies to disk_used, streamed, streamed_out and file_retries");
+    }
+
+    /** Rejects the bounds that exclude every value, or none. */
+    private static void validateBounds(MetricThreshold threshold, MetricQuery query, ScenarioSymbols symbols) {
+        var name = threshold.metric();
+        var source = query.row().source();
         double max = threshold.max().map(query::parse).orElse(Double.POSITIVE_INFINITY);
         double min = threshold.min().map(query::parse).orElse(0.0);
         KeyType.require(min <= max, "max is less than min", "make min less than or equal to max");
+
         boolean isShare = query.metric().unit() == Metric.Unit.PERCENT
                 && (query.isOfDiskSpace() || source == MetricTable.Source.REQUESTS);
         KeyType.require(
                 !isShare || threshold.min().isPresent() || max < 100,
                 name + " is always between 0% and 100%, so this bound cannot fail",
                 "use a bound between them, such as 90%");
+
         boolean isPartOfWindow =
                 query.metric().unit() == Metric.Unit.SECONDS && query.row().growth() == MetricTable.Growth.TOTAL;
         if (isPartOfWindow && threshold.window().isPresent() && threshold.max().isPresent()) {
@@ -243,6 +268,7 @@ final class ThresholdReader {
                     name + " cannot exceed the length of its window",
                     "use a longer window, or none");
         }
+
         boolean isImbalance = query.metric().unit() == Metric.Unit.RATIO
                 && !symbols.metrics().plugins().contains(query.metric());
         KeyType.require(

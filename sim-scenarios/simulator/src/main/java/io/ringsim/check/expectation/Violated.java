@@ -47,13 +47,15 @@ record Violated(String invariant) implements Expectation {
     public Finding evaluate(Observations run) {
         var result = run.checks().getOrDefault(invariant, CheckResult.of(0, List.of()));
         var violations = result.violations();
-        String otherwise =
+        String detailIfNotViolated =
                 result.status() == CheckResult.Status.PASSED ? "the check passed" : "the check examined nothing";
         return new Finding(
                         "the check '" + invariant + "' fails",
                         !violations.isEmpty(),
                         violations.isEmpty(),
-                        violations.isEmpty() ? otherwise : violations.get(0).message())
+                        violations.isEmpty()
+                                ? detailIfNotViolated
+                                : violations.get(0).message())
                 .about(violations.stream().findFirst());
     }
 }

@@ -79,12 +79,13 @@ final class Connectivity {
      * @param activeUntil the end of that period, if the node is no longer active
      * @param downtime the total length of the earlier periods in which the node was not active
      */
-    private record Life(
+    private record ActivityRecord(
             Activity activity, Duration since, Duration activeFrom, Duration activeUntil, Duration downtime) {}
 
-    private static final Life UNBORN = new Life(Activity.STOPPED, LONG_AGO, LONG_AGO, LONG_AGO, Duration.ZERO);
+    private static final ActivityRecord NEVER_STARTED =
+            new ActivityRecord(Activity.STOPPED, LONG_AGO, LONG_AGO, LONG_AGO, Duration.ZERO);
 
-    private final SortedMap<NodeId, Life> lives = new TreeMap<>();
+    private final SortedMap<NodeId, ActivityRecord> activityRecords = new TreeMap<>();
     private final SortedSet<NodeId> stopped = new TreeSet<>();
     private final List<Disturbance> disturbances = new ArrayList<>();
 
@@ -92,7 +93,7 @@ final class Connectivity {
     private final Duration harmlessDelay;
 
     /** The number of faults whose effect is in {@code disturbances}. */
-    private int faultsSeen;
+    private int processedFaults;
 
     /**
      * Creates the record of a ring whose initial members have always been active.
@@ -102,8 +103,8 @@ final class Connectivity {
     Connectivity(Collection<NodeId> members, FaultHistory faults, Duration harmlessDelay) {
         this.faults = faults;
         this.harmlessDelay = harmlessDelay;
-        members.forEach(
-                node -> lives.put(node, new Life(Activity.ACTIVE, LONG_AGO, LONG_AGO, LONG_AGO, Duration.ZERO)));
+        members.forEach(node -> activityRecords.put(
+                node, new ActivityRecord(Activity.ACTIVE, LONG_AGO, LONG_AGO, LONG_AGO, Duration.ZERO)));
     }
 
     /** Records that the network's own loss or latency can affect any heartbeat. */
@@ -131,7 +132,7 @@ final class Connectivity {
     }
 
     void set(NodeId node, Activity activity, Duration now) {
-        var last = life(node);
+        var last = recordOf(node);
         if (activity == Activity.STOPPED) {
             stopped.add(node);
         } else {
@@ -139,20 +140,22 @@ final class Connectivity {
         }
         if (activity == Activity.ACTIVE) {
             var gap = last.activeUntil().equals(LONG_AGO) ? Duration.ZERO : now.minus(last.activeUntil());
-            lives.put(node, new Life(activity, now, now, now, last.downtime().plus(gap)));
+            activityRecords.put(
+                    node,
+                    new ActivityRecord(activity, now, now, now, last.downtime().plus(gap)));
         } else {
             var until = last.activity() == Activity.ACTIVE ? now : last.activeUntil();
-            lives.put(node, new Life(activity, now, last.activeFrom(), until, last.downtime()));
+            activityRecords.put(node, new ActivityRecord(activity, now, last.activeFrom(), until, last.downtime()));
         }
     }
 
-    private Life life(NodeId node) {
-        return lives.getOrDefault(node, UNBORN);
+    private ActivityRecord recordOf(NodeId node) {
+        return activityRecords.getOrDefault(node, NEVER_STARTED);
     }
 
     /** Returns the nodes that have ever been started. */
     Collection<NodeId> nodes() {
-        return lives.keySet();
+        return activityRecords.keySet();
     }
 
     /** Returns the nodes of {@link #nodes} that have no process now. */
@@ -160,36 +163,37 @@ final class Connectivity {
         return stopped;
     }
 
+    /** Returns the effects of all faults so far. The list is a cache that each call extends by the new faults. */
     List<Disturbance> disturbances() {
         var periods = faults.all();
-        while (faultsSeen < periods.size()) {
-            effectOf(periods.get(faultsSeen++)).ifPresent(disturbances::add);
+        while (processedFaults < periods.size()) {
+            effectOf(periods.get(processedFaults++)).ifPresent(disturbances::add);
         }
         return disturbances;
     }
 
     Activity activity(NodeId node) {
-        return life(node).activity();
+        return recordOf(node).activity();
     }
 
     /** Returns whether the node has been doing the same from the given time until now. */
     boolean hasBeen(Activity activity, NodeId node, Duration since) {
-        var life = life(node);
-        return life.activity() == activity && life.since().compareTo(since) <= 0;
+        var current = recordOf(node);
+        return current.activity() == activity && current.since().compareTo(since) <= 0;
     }
 
     /** Returns the time at which the node began its current activity. */
     Duration since(NodeId node) {
-        return life(node).since();
+        return recordOf(node).since();
     }
 
     /** Returns the start of the node's latest active period. */
     Duration activeFrom(NodeId node) {
-        return life(node).activeFrom();
+        return recordOf(node).activeFrom();
     }
 
     Duration downtime(NodeId node) {
-        return life(node).downtime();
+        return recordOf(node).downtime();
     }
 
     /** Returns the last time at which a fault affected either direction of a link, or {@link #LONG_AGO}. */

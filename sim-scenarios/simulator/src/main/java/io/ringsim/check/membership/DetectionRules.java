@@ -149,11 +149,11 @@ final class DetectionRules {
         var open = new ArrayDeque<>(side);
         while (!open.isEmpty()) {
             var node = open.remove();
-            if (!isSince(links.severedSince(node, peer), since) && !links.hasBeen(Activity.STOPPED, peer, since)) {
+            if (!hasBegunBy(links.severedSince(node, peer), since) && !links.hasBeen(Activity.STOPPED, peer, since)) {
                 return false;
             }
             for (var next : links.nodes()) {
-                if (next.equals(node) || isSince(links.severedSince(node, next), since)) {
+                if (next.equals(node) || hasBegunBy(links.severedSince(node, next), since)) {
                     continue;
                 }
                 if (links.lastDisturbed(node, next, now).compareTo(since) > 0) {
@@ -167,7 +167,7 @@ final class DetectionRules {
         return true;
     }
 
-    private static boolean isSince(Optional<Duration> began, Duration since) {
+    private static boolean hasBegunBy(Optional<Duration> began, Duration since) {
         return began.isPresent() && began.get().compareTo(since) <= 0;
     }
 
@@ -195,7 +195,7 @@ final class DetectionRules {
     private Duration gossipConviction(NodeId peer, Duration silentFrom) {
         var detector = gossip.failureDetection();
         var mean = round.multipliedBy(2).plus(totalDisturbance(silentFrom)).plus(links.downtime(peer));
-        return times(min(mean, detector.longest()), detector.threshold() * LN_10);
+        return multiply(min(mean, detector.longest()), detector.threshold() * LN_10);
     }
 
     private Duration totalDisturbance(Duration before) {
@@ -235,10 +235,10 @@ final class DetectionRules {
                 .multipliedBy(1 + DETECTOR_TICKS)
                 .plus(gap)
                 .plus(akka.acceptablePause())
-                .plus(times(deviation, Math.sqrt(2 * LN_10 * akka.threshold())));
+                .plus(multiply(deviation, Math.sqrt(2 * LN_10 * akka.threshold())));
     }
 
-    private static Duration times(Duration duration, double factor) {
+    private static Duration multiply(Duration duration, double factor) {
         return Duration.ofMillis((long) Math.ceil(duration.toMillis() * factor));
     }
 }

@@ -37,6 +37,9 @@ import java.util.TreeSet;
  * timers, and does not change the schedule of the simulation.
  */
 public final class MembershipChecks implements RingObserver {
+    /** The 99th percentile of an exponential distribution is about this multiple of its mean. */
+    private static final int EXPONENTIAL_P99_IN_MEANS = 5;
+
     private final RingInspector ring;
     private final InvariantChecks invariants;
 
@@ -48,13 +51,13 @@ public final class MembershipChecks implements RingObserver {
     private final SortedMap<NodeId, MembershipView> views = new TreeMap<>();
 
     /** The newest state of each node that any process has seen. */
-    private final SortedMap<NodeId, Endpoint> latest = new TreeMap<>();
+    private final SortedMap<NodeId, Endpoint> latestStates = new TreeMap<>();
 
     /** The violations of failure detection so far, so that each is reported once. */
-    private final SortedSet<String> reported = new TreeSet<>();
+    private final SortedSet<String> reportedViolations = new TreeSet<>();
 
     private Duration reviewedAt = Duration.ZERO;
-    private long states;
+    private long stateUpdates;
     private long downMarks;
     private long detections;
 
@@ -80,17 +83,17 @@ public final class MembershipChecks implements RingObserver {
             invariants.skip(Check.REACHABLE_PEERS_ARE_UP, reason);
             invariants.skip(Check.UNREACHABLE_PEERS_ARE_DOWN, reason);
         }
-        faults.beforeChange(this::review);
+        faults.beforeChange(this::reviewMarks);
     }
 
     private boolean isUnreliable(Model.Network network) {
-        var slowest = Connectivity.max(high(network.latency()), high(network.interDcLatency()));
+        var slowest = Connectivity.max(highLatency(network.latency()), highLatency(network.interDcLatency()));
         return network.loss() > 0 || slowest.compareTo(rules.harmlessDelay()) > 0;
     }
 
-    private static Duration high(Latency latency) {
+    private static Duration highLatency(Latency latency) {
         if (latency instanceof Latency.Exponential exponential) {
-            return exponential.mean().multipliedBy(5); // about its p99
+            return exponential.mean().multipliedBy(EXPONENTIAL_P99_IN_MEANS);
         }
         if (latency instanceof Latency.LogNormal skewed) {
             return skewed.p99();
@@ -107,7 +110,7 @@ public final class MembershipChecks implements RingObserver {
 
     @Override
     public void onProcessChanged(Duration now, NodeInspector node) {
-        review();
+        reviewMarks();
         var id = node.id();
         if (!node.isRunning()) {
             views.remove(id);
@@ -120,7 +123,7 @@ public final class MembershipChecks implements RingObserver {
     private void updateActivity(NodeId node, Duration now) {
         var activity = activityOf(node);
         if (activity != links.activity(node)) {
-            review();
+            reviewMarks();
             links.set(node, activity, now);
         }
     }
@@ -130,13 +133,13 @@ public final class MembershipChecks implements RingObserver {
         if (views.get(node) == null) {
             return isDraining ? Activity.IDLE : Activity.STOPPED;
         }
-        return takesPart(node) ? Activity.ACTIVE : Activity.IDLE;
+        return isTakingPart(node) ? Activity.ACTIVE : Activity.IDLE;
     }
 
     /** A peer can have announced the node's removal without the node's knowledge. */
-    private boolean takesPart(NodeId node) {
+    private boolean isTakingPart(NodeId node) {
         var mode = ring.node(node).mode();
-        var state = latest.get(node);
+        var state = latestStates.get(node);
         return mode != Mode.STARTING
                 && !mode.hasLeft()
                 && !ring.node(node).isPaused()
@@ -153,50 +156,54 @@ public final class MembershipChecks implements RingObserver {
             changed.endpoints().forEach(endpoint -> onState(node, view, endpoint, now));
         } else if (event instanceof Membership.PeersUp up) {
             for (var peer : up.peers()) {
-                judge(node, view, peer);
-                view.markUp(peer, Optional.ofNullable(latest.get(peer)), now);
+                checkMark(node, view, peer);
+                view.markUp(peer, Optional.ofNullable(latestStates.get(peer)), now);
             }
         } else if (event instanceof Membership.PeersDown down) {
             for (var peer : down.peers()) {
-                judge(node, view, peer);
+                checkMark(node, view, peer);
                 view.down().putIfAbsent(peer, now);
                 downMarks++;
                 detections += links.unreachableSince(node, peer).isPresent() ? 1 : 0;
             }
         } else if (event instanceof Membership.EndpointRemoved removed) {
-            invariants.reportAlways(
-                    Check.HEALTHY_NODES_ARE_KEPT,
-                    CheckResult.of(
-                            1,
-                            wrongEviction(node, view, removed.node(), now).stream()
-                                    .map(problem -> Violation.of(
-                                            ViolationKind.HEALTHY_NODE_EVICTED, problem, node, removed.node()))
-                                    .toList()));
-            judge(node, view, removed.node());
-            view.evict(removed.node());
+            onEviction(node, view, removed.node(), now);
         }
+    }
+
+    private void onEviction(NodeId observer, MembershipView view, NodeId peer, Duration now) {
+        var violation = wrongEviction(observer, view, peer, now)
+                .map(problem -> Violation.of(ViolationKind.HEALTHY_NODE_EVICTED, problem, observer, peer));
+        invariants.reportAlways(
+                Check.HEALTHY_NODES_ARE_KEPT,
+                CheckResult.of(1, violation.stream().toList()));
+        checkMark(observer, view, peer);
+        view.evict(peer);
     }
 
     private void onState(NodeId observer, MembershipView view, Endpoint next, Duration now) {
         var node = next.node();
-        states++;
-        view.endpoint(node)
-                .ifPresent(last -> StateRegressions.regression(last, next, view.wasEvicted(node))
-                        .map(problem -> Violation.of(
-                                ViolationKind.STATE_WENT_BACK,
-                                observer + " saw " + node + " go from " + text(last) + " to " + text(next) + " at "
-                                        + Amounts.timestamp(now) + ", but " + problem,
-                                observer,
-                                node))
-                        .ifPresent(violation -> invariants.reportAlways(
-                                Check.STATE_NEVER_GOES_BACK, CheckResult.of(0, List.of(violation)))));
-        judge(observer, view, node);
+        stateUpdates++;
+        checkStateOrder(observer, view, next, now);
+        checkMark(observer, view, node);
         view.update(next, now);
-        latest.merge(node, next, (one, other) -> other.isNewerThan(one) ? other : one);
+        latestStates.merge(node, next, (one, other) -> other.isNewerThan(one) ? other : one);
         updateActivity(node, now);
     }
 
-    private static String text(Endpoint state) {
+    private void checkStateOrder(NodeId observer, MembershipView view, Endpoint next, Duration now) {
+        var node = next.node();
+        var last = view.endpoint(node);
+        var problem = last.flatMap(state -> StateRegressions.regression(state, next, view.wasEvicted(node)));
+        if (problem.isPresent()) {
+            var message = observer + " saw " + node + " go from " + describe(last.orElseThrow()) + " to "
+                    + describe(next) + " at " + Amounts.timestamp(now) + ", but " + problem.get();
+            var violation = Violation.of(ViolationKind.STATE_WENT_BACK, message, observer, node);
+            invariants.reportAlways(Check.STATE_NEVER_GOES_BACK, CheckResult.of(0, List.of(violation)));
+        }
+    }
+
+    private static String describe(Endpoint state) {
         return state.status() + " (generation " + state.generation() + ", version " + state.version() + ")";
     }
 
@@ -236,19 +243,19 @@ public final class MembershipChecks implements RingObserver {
     }
 
     /** Judges all marks that can be wrong, once per instant. */
-    private void review() {
+    private void reviewMarks() {
         if (reviewedAt.equals(ring.now())) {
             return;
         }
         reviewedAt = ring.now();
         var suspects = links.isAnyLinkBlocked() ? links.nodes() : links.stopped();
         views.forEach((observer, view) -> {
-            view.down().keySet().forEach(peer -> judge(observer, view, peer));
-            suspects.forEach(peer -> judge(observer, view, peer));
+            view.down().keySet().forEach(peer -> checkMark(observer, view, peer));
+            suspects.forEach(peer -> checkMark(observer, view, peer));
         });
     }
 
-    private void judge(NodeId observer, MembershipView view, NodeId peer) {
+    private void checkMark(NodeId observer, MembershipView view, NodeId peer) {
         if (observer.equals(peer) || !view.knows(peer) || links.activity(observer) != Activity.ACTIVE) {
             return;
         }
@@ -256,45 +263,42 @@ public final class MembershipChecks implements RingObserver {
         var downSince = view.down().get(peer);
         if (downSince == null) {
             rules.mustBeDown(observer, peer, view.knownSince(peer), now)
-                    .ifPresent(deadline -> report(
-                            Check.UNREACHABLE_PEERS_ARE_DOWN,
-                            Violation.of(
-                                    ViolationKind.DEAD_NODE_MARKED_UP,
-                                    observer + " still marked " + peer + " UP at " + Amounts.timestamp(now) + ", but "
-                                            + peer
-                                            + " had been "
-                                            + (links.activity(peer) == Activity.STOPPED ? "stopped" : "unreachable")
-                                            + " since "
-                                            + Amounts.timestamp(links.unreachableSince(observer, peer)
-                                                    .orElseThrow())
-                                            + ", and detection takes at most " + Amounts.duration(deadline),
-                                    observer,
-                                    peer)));
+                    .ifPresent(deadline -> reportLateDetection(observer, peer, deadline));
         } else if (!view.status(peer).isDead() && rules.mustBeUp(observer, peer, view.knownSince(peer), now)) {
-            report(
-                    Check.REACHABLE_PEERS_ARE_UP,
-                    Violation.of(
-                            ViolationKind.LIVE_NODE_MARKED_DOWN,
-                            observer + " marked " + peer + " DOWN from " + Amounts.timestamp(downSince)
-                                    + " until at least "
-                                    + Amounts.timestamp(now) + ", but " + peer
-                                    + " had by then been running and reachable for "
-                                    + Amounts.duration(rules.spreadingTime()) + " or more",
-                            observer,
-                            peer));
+            reportWrongDownMark(observer, peer, downSince);
         }
     }
 
+    private void reportLateDetection(NodeId observer, NodeId peer, Duration deadline) {
+        var condition = links.activity(peer) == Activity.STOPPED ? "stopped" : "unreachable";
+        var since = links.unreachableSince(observer, peer).orElseThrow();
+        var message = observer + " still marked " + peer + " UP at " + Amounts.timestamp(ring.now()) + ", but " + peer
+                + " had been " + condition + " since " + Amounts.timestamp(since) + ", and detection takes at most "
+                + Amounts.duration(deadline);
+        report(
+                Check.UNREACHABLE_PEERS_ARE_DOWN,
+                Violation.of(ViolationKind.DEAD_NODE_MARKED_UP, message, observer, peer));
+    }
+
+    private void reportWrongDownMark(NodeId observer, NodeId peer, Duration downSince) {
+        var message = observer + " marked " + peer + " DOWN from " + Amounts.timestamp(downSince) + " until at least "
+                + Amounts.timestamp(ring.now()) + ", but " + peer + " had by then been running and reachable for "
+                + Amounts.duration(rules.spreadingTime()) + " or more";
+        report(
+                Check.REACHABLE_PEERS_ARE_UP,
+                Violation.of(ViolationKind.LIVE_NODE_MARKED_DOWN, message, observer, peer));
+    }
+
     private void report(Check check, Violation violation) {
-        if (reported.add(check + " " + violation.nodes())) {
+        if (reportedViolations.add(check + " " + violation.nodes())) {
             invariants.reportAlways(check, CheckResult.of(0, List.of(violation)));
         }
     }
 
     /** Judges the marks that stand at the end of the run, and reports how much was examined. */
     public void finish() {
-        review();
-        invariants.report(Check.STATE_NEVER_GOES_BACK, CheckResult.of(states, List.of()));
+        reviewMarks();
+        invariants.report(Check.STATE_NEVER_GOES_BACK, CheckResult.of(stateUpdates, List.of()));
         if (isNetworkReliable) {
             invariants.report(Check.REACHABLE_PEERS_ARE_UP, CheckResult.of(downMarks, List.of()));
             invariants.report(Check.UNREACHABLE_PEERS_ARE_DOWN, CheckResult.of(detections, List.of()));

@@ -15,32 +15,32 @@ import java.util.TreeSet;
  * that the process started with, so that a large ring needs no entry for each pair of nodes.
  */
 final class MembershipView {
-    private final SortedSet<NodeId> initial;
-    private final SortedMap<NodeId, Endpoint> known = new TreeMap<>();
+    private final SortedSet<NodeId> initialMembers;
+    private final SortedMap<NodeId, Endpoint> endpoints = new TreeMap<>();
     private final SortedMap<NodeId, Duration> knownSince = new TreeMap<>();
-    private final SortedSet<NodeId> evicted = new TreeSet<>();
+    private final SortedSet<NodeId> evictedNodes = new TreeSet<>();
     private final SortedMap<NodeId, Duration> down = new TreeMap<>();
 
     /**
      * Creates the view of a process.
      *
-     * @param initial the nodes that are NORMAL and up from the start; not modified
+     * @param initialMembers the nodes that are NORMAL and up from the start; not modified
      */
-    MembershipView(SortedSet<NodeId> initial) {
-        this.initial = initial;
+    MembershipView(SortedSet<NodeId> initialMembers) {
+        this.initialMembers = initialMembers;
     }
 
     boolean knows(NodeId node) {
-        return (known.containsKey(node) || initial.contains(node)) && !evicted.contains(node);
+        return (endpoints.containsKey(node) || initialMembers.contains(node)) && !evictedNodes.contains(node);
     }
 
     boolean wasEvicted(NodeId node) {
-        return evicted.contains(node);
+        return evictedNodes.contains(node);
     }
 
     /** Returns the last state that an event has reported, even if the node was evicted afterwards. */
     Optional<Endpoint> endpoint(NodeId node) {
-        return Optional.ofNullable(known.get(node));
+        return Optional.ofNullable(endpoints.get(node));
     }
 
     Status status(NodeId node) {
@@ -84,12 +84,12 @@ final class MembershipView {
         if (!isSame) {
             knownSince.put(node, now);
         }
-        known.put(node, endpoint);
-        evicted.remove(node);
+        endpoints.put(node, endpoint);
+        evictedNodes.remove(node);
     }
 
     void evict(NodeId node) {
-        evicted.add(node);
+        evictedNodes.add(node);
         down.remove(node);
     }
 }

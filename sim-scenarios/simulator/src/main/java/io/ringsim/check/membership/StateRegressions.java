@@ -18,14 +18,16 @@ final class StateRegressions {
             return Optional.of("the state is older");
         }
         if (!next.isNewerThan(last)) {
-            return wasEvicted
-                    ? Optional.of("the node had been evicted in that state")
-                    : Optional.of("the status changed without a new version")
-                            .filter(any -> next.status() != last.status());
+            if (wasEvicted) {
+                return Optional.of("the node had been evicted in that state");
+            }
+            return next.status() == last.status()
+                    ? Optional.empty()
+                    : Optional.of("the status changed without a new version");
         }
-        return next.generation() == last.generation() && !isRemembered(last) && !mayFollow(last.status(), next.status())
-                ? Optional.of("that takes a restart")
-                : Optional.empty();
+        boolean needsRestart = !isRemembered(last) && !mayFollow(last.status(), next.status());
+        boolean hasRestarted = next.generation() != last.generation();
+        return needsRestart && !hasRestarted ? Optional.of("that takes a restart") : Optional.empty();
     }
 
     /**

@@ -49,9 +49,9 @@ public final class HangDetector {
     private final Supplier<Optional<Duration>> undisturbedSince;
     private final BooleanSupplier hasOpenSessions;
     private final InvariantChecks invariants;
-    private final Duration silenceMax;
+    private final Duration maxSilence;
     private final IdentityHashMap<TrackedOperation, Progress> progress = new IdentityHashMap<>();
-    private final List<TrackedOperation> hanging = new ArrayList<>();
+    private final List<TrackedOperation> hangingOperations = new ArrayList<>();
     private List<RunListener.Stream> streams = List.of();
     private List<Long> diskTimes = List.of();
     private Duration lastWork = Duration.ZERO;
@@ -73,7 +73,7 @@ public final class HangDetector {
         this.undisturbedSince = undisturbedSince;
         this.invariants = invariants;
         var replaceDelay = scenario.model().tuning().operations().replaceDelay();
-        this.silenceMax = (replaceDelay.compareTo(FIXED_WAITS) > 0 ? replaceDelay : FIXED_WAITS)
+        this.maxSilence = (replaceDelay.compareTo(FIXED_WAITS) > 0 ? replaceDelay : FIXED_WAITS)
                 .plus(scenario.model().ringDelay().multipliedBy(RING_DELAYS))
                 .plus(scenario.model().tuning().operations().gossipSettleWait().multipliedBy(2))
                 .plus(RingHealth.detectionTime(scenario.model()).multipliedBy(2));
@@ -81,7 +81,7 @@ public final class HangDetector {
 
     /** Returns whether the operation has been found to hang, and has not ended since. */
     public boolean hangs(TrackedOperation operation) {
-        return !operation.isDone() && hanging.contains(operation);
+        return !operation.isDone() && hangingOperations.contains(operation);
     }
 
     /** Samples the progress of the running operations, and reports those that hang. */
@@ -94,12 +94,11 @@ public final class HangDetector {
         }
         sampleWork();
         for (var requested : running) {
-            var since = latest(sample(requested.operation()), lastWork);
-            undisturbedSince
-                    .get()
-                    .map(undisturbed -> ring.now().minus(latest(since, undisturbed)))
-                    .filter(this::exceedsAllTimeouts)
-                    .ifPresent(silence -> report(requested, since));
+            var since = latest(sampleProgress(requested.operation()), lastWork);
+            var silence = undisturbedSince.get().map(undisturbed -> ring.now().minus(latest(since, undisturbed)));
+            if (silence.isPresent() && exceedsAllTimeouts(silence.get())) {
+                report(requested, since);
+            }
         }
     }
 
@@ -118,7 +117,8 @@ public final class HangDetector {
         return latest(lastWork, lastHint);
     }
 
-    private Duration sample(TrackedOperation operation) {
+    /** Records the progress of an operation, and returns when the operation last made progress. */
+    private Duration sampleProgress(TrackedOperation operation) {
         var before = progress.get(operation);
         long bytes = operation.progress().bytes();
         long total = operation.progress().total();
@@ -152,14 +152,14 @@ public final class HangDetector {
     }
 
     private boolean exceedsAllTimeouts(Duration silence) {
-        var excess = silence.minus(silenceMax);
+        var excess = silence.minus(maxSilence);
         var sessionTimeout = scenario.model().streaming().socketTimeout().plus(SESSION_CHECKS);
         return !excess.isNegative() && (excess.compareTo(sessionTimeout) >= 0 || !hasOpenSessions.getAsBoolean());
     }
 
     private void report(RunLog.RequestedOperation requested, Duration since) {
         var operation = requested.operation();
-        hanging.add(operation);
+        hangingOperations.add(operation);
         boolean isExpected = scenario.expect().stream()
                 .anyMatch(expected ->
                         expected.expectsOutcome(requested.word(), operation.node(), Expectation.Outcome.UNFINISHED));
@@ -175,7 +175,7 @@ public final class HangDetector {
     public void conclude() {
         for (var requested : log.requested()) {
             var operation = requested.operation();
-            if (!hanging.contains(operation)) {
+            if (!hangingOperations.contains(operation)) {
                 invariants.report(
                         Check.OPERATIONS_END,
                         operation.isDone()

@@ -41,20 +41,23 @@ final class Restores implements RingObserver {
     private BitSet writesOf(LoadSnapshot load, RowsNodeDisk disk) {
         var writes = new BitSet();
         var snapshot = disk.snapshot(load.scope().name()).orElse(null);
+        if (snapshot == null) {
+            return writes;
+        }
         for (var write : history.statements()) {
             var table = write.table().id();
-            if (snapshot != null
-                    && write.kind() == CqlStep.Kind.WRITE
-                    && load.scope().includes(table)
-                    && snapshot.spec().schema().table(table).isPresent()) {
-                var row = write.row().orElseThrow();
-                var key = row.partition().key();
-                boolean isOwned = Coverage.of(KeyspaceRanges.of(
-                                table.keyspace(), snapshot.spec().ranges()))
-                        .contains(key.token());
-                writes.set(
-                        write.number(),
-                        isOwned && TableHistory.newest(disk.read(snapshot, table, key)) == row.timestamp());
+            boolean isTableLoaded = load.scope().includes(table)
+                    && snapshot.spec().schema().table(table).isPresent();
+            if (write.kind() != CqlStep.Kind.WRITE || !isTableLoaded) {
+                continue;
+            }
+            var row = write.row().orElseThrow();
+            var key = row.partition().key();
+            var owned = Coverage.of(
+                    KeyspaceRanges.of(table.keyspace(), snapshot.spec().ranges()));
+            if (owned.contains(key.token())
+                    && TableHistory.newest(disk.read(snapshot, table, key)) == row.timestamp()) {
+                writes.set(write.number());
             }
         }
         return writes;

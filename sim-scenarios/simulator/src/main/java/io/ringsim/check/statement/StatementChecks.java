@@ -53,8 +53,8 @@ public final class StatementChecks {
     /** The acknowledged writes that each replica has not been seen to have. */
     private final SortedMap<NodeId, List<StatementAttempt>> undelivered = new TreeMap<>();
 
-    private Optional<Duration> settled = Optional.empty();
-    private long owed;
+    private Optional<Duration> settledAt = Optional.empty();
+    private long owedDeliveries;
 
     public StatementChecks(RunHistory history, InvariantChecks invariants) {
         this.history = history;
@@ -87,7 +87,7 @@ public final class StatementChecks {
                     Check.REQUESTS_SUCCEED,
                     CheckResult.of(1, List.of(Violation.of(ViolationKind.RING_UNSTEADY, message))));
         }
-        settled = Optional.of(ring.now());
+        settledAt = Optional.of(ring.now());
         var tables = tables();
         var keyspaces = ring.keyspaces();
         for (var write : history.statements()) {
@@ -98,7 +98,7 @@ public final class StatementChecks {
                     undelivered
                             .computeIfAbsent(replica, any -> new ArrayList<>())
                             .add(write);
-                    owed++;
+                    owedDeliveries++;
                 }
             }
         }
@@ -124,7 +124,7 @@ public final class StatementChecks {
     /** Checks that the replicas of a settled ring have every acknowledged write. Call this until hints are delivered. */
     public CheckResult delivery() {
         var rules = new ReplicaRules(history);
-        var tally = new CheckTally().examined(owed);
+        var tally = new CheckTally().examined(owedDeliveries);
         undelivered.forEach((replica, writes) -> {
             var node = ring.node(replica);
             if (!node.isRunning() || node.hasLostDisk()) {
@@ -132,23 +132,27 @@ public final class StatementChecks {
                 return;
             }
             writes.removeIf(write -> isOn(node, TableHistory.asWrite(write)));
-            var missing = new ArrayList<StatementAttempt>();
-            for (var write : writes) {
-                rules.mayHaveMissed(TableHistory.asWrite(write), replica)
-                        .ifPresentOrElse(
-                                exemption -> tally.tolerate(
-                                        ViolationKind.WRITE_NOT_DELIVERED, replica + " lacks " + write, exemption),
-                                () -> missing.add(write));
-            }
-            if (!missing.isEmpty()) {
-                var cause = rules.hazard(TableHistory.asWrite(missing.get(0)), replica);
-                tally.violation(neverReceived(
-                        replica,
-                        missing,
-                        cause.map(exemption -> "; " + exemption).orElse("")));
-            }
+            reportUndelivered(replica, writes, rules, tally);
         });
         return tally.result();
+    }
+
+    private static void reportUndelivered(
+            NodeId replica, List<StatementAttempt> writes, ReplicaRules rules, CheckTally tally) {
+        var missing = new ArrayList<StatementAttempt>();
+        for (var write : writes) {
+            var exemption = rules.mayHaveMissed(TableHistory.asWrite(write), replica);
+            if (exemption.isPresent()) {
+                tally.tolerate(ViolationKind.WRITE_NOT_DELIVERED, replica + " lacks " + write, exemption.get());
+            } else {
+                missing.add(write);
+            }
+        }
+        if (!missing.isEmpty()) {
+            var hazard = rules.hazard(TableHistory.asWrite(missing.get(0)), replica);
+            tally.violation(neverReceived(
+                    replica, missing, hazard.map(cause -> "; " + cause).orElse("")));
+        }
     }
 
     /** Records the acknowledged request of a {@code write} step with a key. */
@@ -266,8 +270,8 @@ public final class StatementChecks {
         for (var attempt : attempts) {
             tables.computeIfAbsent(
                     attempt.table().id(),
-                    table ->
-                            new TableHistory(table, attempts, settled.orElse(ring.now()), this::mayMiss, restores::of));
+                    table -> new TableHistory(
+                            table, attempts, settledAt.orElse(ring.now()), this::mayMiss, restores::of));
         }
         return tables;
     }

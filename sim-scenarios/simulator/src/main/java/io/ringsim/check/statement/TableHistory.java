@@ -44,21 +44,21 @@ final class TableHistory {
     private final List<StatementAttempt> calls;
     private final List<StatementAttempt> changes;
     private final SortedMap<Integer, List<StatementAttempt>> mutations = new TreeMap<>();
-    private final Duration settled;
+    private final Duration settledAt;
     private final BiFunction<StatementAttempt, StatementAttempt, Optional<Exemption>> mayMiss;
     private final Function<StatementAttempt, List<TrackedOperation>> restores;
 
     /**
      * Selects the requests to a table.
      *
-     * @param settled the time from which no request of unknown outcome takes effect
+     * @param settledAt the time from which no request of unknown outcome takes effect
      * @param mayMiss returns why a read, its second argument, may miss an acknowledged write or delete
      * @param restores returns the loads of snapshots that have a write
      */
     TableHistory(
             TableId table,
             List<StatementAttempt> allCalls,
-            Duration settled,
+            Duration settledAt,
             BiFunction<StatementAttempt, StatementAttempt, Optional<Exemption>> mayMiss,
             Function<StatementAttempt, List<TrackedOperation>> restores) {
         this.restores = restores;
@@ -68,7 +68,7 @@ final class TableHistory {
                 .sorted(Comparator.comparing(StatementAttempt::number))
                 .toList();
         this.changes = calls.stream().filter(call -> call.kind().changesTable()).toList();
-        this.settled = settled;
+        this.settledAt = settledAt;
         this.mayMiss = mayMiss;
         calls.stream()
                 .filter(call -> call.kind().changesRows())
@@ -105,29 +105,31 @@ final class TableHistory {
 
     /** Returns the latest time at which a request can take effect. */
     private Duration deadline(StatementAttempt call) {
-        return call.isAcknowledged() || isBefore(settled, call.end()) ? call.end() : settled;
+        return call.isAcknowledged() || isBefore(settledAt, call.end()) ? call.end() : settledAt;
     }
 
     private static boolean isBefore(Duration one, Duration other) {
         return one.compareTo(other) < 0;
     }
 
-    private Stream<StatementAttempt> possible(Kind kind) {
+    private Stream<StatementAttempt> possibleChanges(Kind kind) {
         return changes.stream().filter(call -> call.kind() == kind && call.isPossible());
     }
 
-    private Stream<StatementAttempt> acknowledged(Kind kind) {
-        return possible(kind).filter(StatementAttempt::isAcknowledged);
+    private Stream<StatementAttempt> acknowledgedChanges(Kind kind) {
+        return possibleChanges(kind).filter(StatementAttempt::isAcknowledged);
     }
 
     /** Returns whether a request of this kind can have taken effect between the two times. */
     private boolean mayHappen(Kind kind, Duration from, Duration until) {
-        return possible(kind).anyMatch(call -> !isBefore(deadline(call), from) && !isBefore(until, call.start()));
+        return possibleChanges(kind)
+                .anyMatch(call -> !isBefore(deadline(call), from) && !isBefore(until, call.start()));
     }
 
     /** Returns whether a DROP or TRUNCATE can have removed the effect of a write or delete. */
     boolean mayBeCleared(StatementAttempt mutation) {
-        return mayHappen(Kind.TRUNCATE, mutation.start(), settled) || mayHappen(Kind.DROP, mutation.start(), settled);
+        return mayHappen(Kind.TRUNCATE, mutation.start(), settledAt)
+                || mayHappen(Kind.DROP, mutation.start(), settledAt);
     }
 
     /** Returns the CREATE of the table that a read saw. */
@@ -157,8 +159,8 @@ final class TableHistory {
             var rows = read.rows();
             var keys = new TreeSet<>(rows.keySet());
             keys.addAll(read.key() == StatementAttempt.ALL_KEYS ? mutations.keySet() : List.of(read.key()));
-            var created = creatorOf(read).map(this::createdBy).orElse(Duration.ZERO);
-            keys.forEach(key -> checkRow(read, key, Optional.ofNullable(rows.get(key)), created, writes, deletes));
+            var createdAt = creatorOf(read).map(this::createdBy).orElse(Duration.ZERO);
+            keys.forEach(key -> checkRow(read, key, Optional.ofNullable(rows.get(key)), createdAt, writes, deletes));
             writes.endRead(read);
             deletes.endRead(read);
         }
@@ -169,7 +171,7 @@ final class TableHistory {
             StatementAttempt read,
             int key,
             Optional<Integer> value,
-            Duration created,
+            Duration createdAt,
             Findings writes,
             Findings deletes) {
         var earlier = mutations.getOrDefault(key, List.of()).stream()
@@ -180,26 +182,40 @@ final class TableHistory {
                 .filter(call -> call.kind() == Kind.WRITE && value.equals(Optional.of(call.number())))
                 .findFirst();
         if (value.isPresent() && source.isEmpty()) {
-            writes.tally.violation(violation(
-                            ViolationKind.UNWRITTEN_VALUE_READ,
-                            "a read of " + name + " returns a value that no accepted write stored (" + read
-                                    + " returned v = " + value.get() + " for id " + key + ")",
-                            read)
+            var message = "a read of " + name + " returns a value that no accepted write stored (" + read
+                    + " returned v = " + value.get() + " for id " + key + ")";
+            writes.tally.violation(violation(ViolationKind.UNWRITTEN_VALUE_READ, message, read)
                     .withKeys(List.of(String.valueOf(key))));
             return;
         }
-        var wasCleared = earlier.stream().anyMatch(call -> clearedBy(call, read).isPresent());
+
+        boolean wasCleared =
+                earlier.stream().anyMatch(call -> clearedBy(call, read).isPresent());
         deletes.tally.examined(wasCleared ? 1 : 0);
         source.ifPresent(
                 write -> clearedBy(write, read).ifPresent(clear -> checkReturned(write, clear, read, deletes)));
-        var last = earlier.stream()
-                .filter(call -> call.isAcknowledged() && isDue(call, read, created))
+
+        var lastDue = earlier.stream()
+                .filter(call -> call.isAcknowledged() && isDue(call, read, createdAt))
                 .reduce((previous, later) -> later);
-        if (last.isEmpty()) {
-            return;
+        if (lastDue.isPresent()) {
+            var findings = lastDue.get().kind() == Kind.DELETE ? deletes : writes;
+            checkIsVisible(lastDue.get(), read, source, earlier, findings);
         }
-        var required = last.get();
-        var findings = required.kind() == Kind.DELETE ? deletes : writes;
+    }
+
+    /**
+     * Checks that a read shows the effect of a write or delete, or of a later one.
+     *
+     * @param source the write whose value the read returned; empty if it returned no row
+     * @param earlier the writes and deletes of the row that the read may see
+     */
+    private void checkIsVisible(
+            StatementAttempt required,
+            StatementAttempt read,
+            Optional<StatementAttempt> source,
+            List<StatementAttempt> earlier,
+            Findings findings) {
         boolean isCurrent = source.map(write -> write.number() >= required.number())
                 .orElseGet(() -> earlier.stream()
                         .anyMatch(call -> call.kind() == Kind.DELETE && call.number() >= required.number()));
@@ -226,7 +242,7 @@ final class TableHistory {
 
     /** Returns the last DROP or TRUNCATE that certainly came between a write and a read. */
     private Optional<StatementAttempt> clearedBy(StatementAttempt write, StatementAttempt read) {
-        return Stream.concat(acknowledged(Kind.DROP), acknowledged(Kind.TRUNCATE))
+        return Stream.concat(acknowledgedChanges(Kind.DROP), acknowledgedChanges(Kind.TRUNCATE))
                 .filter(clear -> write.kind() == Kind.WRITE
                         && isBefore(deadline(write), clear.start())
                         && isBefore(clear.end(), read.start()))
@@ -247,8 +263,8 @@ final class TableHistory {
     }
 
     /** Returns whether a write or delete took effect before a read, by itself or by a restore, and was not cleared since. */
-    private boolean isDue(StatementAttempt mutation, StatementAttempt read, Duration created) {
-        Predicate<Duration> isKeptSince = time -> isBefore(created, time)
+    private boolean isDue(StatementAttempt mutation, StatementAttempt read, Duration createdAt) {
+        Predicate<Duration> isKeptSince = time -> isBefore(createdAt, time)
                 && !mayHappen(Kind.TRUNCATE, time, read.end())
                 && !mayHappen(Kind.DROP, read.start(), read.end());
         boolean isRestored = restores.apply(mutation).stream()
@@ -261,7 +277,7 @@ final class TableHistory {
     /** Collects the anomalies of one read into one violation. Each write or delete is reported once. */
     private final class Findings {
         private final CheckTally tally = new CheckTally();
-        private final SortedSet<Integer> reported = new TreeSet<>();
+        private final SortedSet<Integer> reportedMutations = new TreeSet<>();
         private final List<String> anomalies = new ArrayList<>();
         private final List<StatementAttempt> contradicted = new ArrayList<>();
         private final ViolationKind kind;
@@ -273,35 +289,32 @@ final class TableHistory {
         }
 
         void add(StatementAttempt mutation, String anomaly) {
-            if (reported.add(mutation.number())) {
+            if (reportedMutations.add(mutation.number())) {
                 anomalies.add(anomaly);
                 contradicted.add(mutation);
             }
         }
 
         void endRead(StatementAttempt read) {
-            if (!anomalies.isEmpty()) {
-                tally.violation(violation(
-                                kind,
-                                "a read of " + name + " through " + read.via() + " at "
-                                        + Amounts.timestamp(read.start()) + " " + symptom + " ("
-                                        + Amounts.count(anomalies.size(), "row") + "; the first: " + anomalies.get(0)
-                                        + ")",
-                                read,
-                                contradicted.get(0))
-                        .withKeys(contradicted.stream()
-                                .map(call -> String.valueOf(call.key()))
-                                .toList()));
-                anomalies.clear();
-                contradicted.clear();
+            if (anomalies.isEmpty()) {
+                return;
             }
+            var message = "a read of " + name + " through " + read.via() + " at " + Amounts.timestamp(read.start())
+                    + " " + symptom + " (" + Amounts.count(anomalies.size(), "row") + "; the first: " + anomalies.get(0)
+                    + ")";
+            var keys = contradicted.stream()
+                    .map(call -> String.valueOf(call.key()))
+                    .toList();
+            tally.violation(violation(kind, message, read, contradicted.get(0)).withKeys(keys));
+            anomalies.clear();
+            contradicted.clear();
         }
     }
 
     /** Checks the table's definition, as the reads after the ring has settled show it, against the schema changes. */
     CheckResult checkSchema() {
         var violations = calls.stream()
-                .filter(call -> call.kind() == Kind.READ && !isBefore(call.start(), settled))
+                .filter(call -> call.kind() == Kind.READ && !isBefore(call.start(), settledAt))
                 .flatMap(this::violationsOfSettledRead)
                 .distinct()
                 .toList();
@@ -319,8 +332,8 @@ final class TableHistory {
     }
 
     private Stream<Violation> lostCreates() {
-        return acknowledged(Kind.CREATE)
-                .filter(create -> !mayHappen(Kind.DROP, create.start(), settled))
+        return acknowledgedChanges(Kind.CREATE)
+                .filter(create -> !mayHappen(Kind.DROP, create.start(), settledAt))
                 .map(create -> violation(
                         ViolationKind.SCHEMA_CHANGE_LOST,
                         name + " is missing (" + create + " was acknowledged)",
@@ -336,16 +349,17 @@ final class TableHistory {
                     name + " exists, but no accepted CREATE made it (its columns are " + columns + ")"));
         }
         var create = creator.get();
-        var created = createdBy(create);
-        var undropped = acknowledged(Kind.DROP)
-                .filter(drop -> isBefore(created, drop.start()))
+        var createdAt = createdBy(create);
+        var undropped = acknowledgedChanges(Kind.DROP)
+                .filter(drop -> isBefore(createdAt, drop.start()))
                 .map(drop -> violation(
                         ViolationKind.SCHEMA_CHANGE_LOST,
                         name + " is back after it was dropped (" + drop + " was acknowledged)",
                         drop));
-        var missing = Stream.concat(acknowledged(Kind.CREATE), acknowledged(Kind.ALTER))
+        var missing = Stream.concat(acknowledgedChanges(Kind.CREATE), acknowledgedChanges(Kind.ALTER))
                 .filter(change -> !columns.contains(change.column()))
-                .filter(change -> isBefore(created, change.start()) || !mayHappen(Kind.DROP, change.start(), created))
+                .filter(change ->
+                        isBefore(createdAt, change.start()) || !mayHappen(Kind.DROP, change.start(), createdAt))
                 .map(change -> violation(
                         ViolationKind.SCHEMA_CHANGE_LOST,
                         name + " lacks the column " + change.column() + " (" + change + " was acknowledged)",
@@ -381,9 +395,7 @@ final class TableHistory {
                 allCalls.stream().filter(call -> call.kind().changesTable()).toList();
         var required = new ArrayList<StatementAttempt>();
         for (var call : calls) {
-
-            boolean isInvalid = call.response().status() == Status.INVALID;
-            if (!isDue.test(call) || (isInvalid && (call.kind() == Kind.CREATE || !certainlyExists(call)))) {
+            if (!isDue.test(call) || isRightlyInvalid(call)) {
                 continue;
             }
             var rivals = call.kind().changesTable() ? allChanges : changes;
@@ -413,8 +425,13 @@ final class TableHistory {
                 .withRequests(Stream.of(requests).map(StatementAttempt::ref).toList());
     }
 
+    /** A CREATE is invalid if the table exists, and any other request if it does not. */
+    private boolean isRightlyInvalid(StatementAttempt call) {
+        return call.response().status() == Status.INVALID && (call.kind() == Kind.CREATE || !certainlyExists(call));
+    }
+
     private boolean certainlyExists(StatementAttempt during) {
-        return acknowledged(Kind.CREATE)
+        return acknowledgedChanges(Kind.CREATE)
                 .anyMatch(create ->
                         isBefore(create.end(), during.start()) && !mayHappen(Kind.DROP, create.start(), during.end()));
     }

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 final class RequestIntervals {
     private static final int INTERVALS_MAX = 500;
 
-    /** The requests from which the percentiles of a part of an interval are more than noise. */
+    /** Percentiles of fewer requests are too noisy to keep as the peaks of an interval. */
     private static final int REQUESTS_MIN = 1_000;
 
     private static final int[] PERCENTS = {50, 95, 99, 100};
@@ -28,41 +28,33 @@ final class RequestIntervals {
     private record Source(String workload, String level) {}
 
     private final Map<Source, SortedMap<Long, Counts>> sources = new LinkedHashMap<>();
-    private long millis = 5_000;
+    private long intervalMillis = 5_000;
 
     void add(RunEvent.RequestsCounted event) {
-        while (event.millis() >= 2 * millis) {
+        while (event.millis() >= 2 * intervalMillis) {
             widen(); // the clients count less often while they pause
         }
         var intervals = sources.computeIfAbsent(new Source(event.workload(), event.level()), any -> new TreeMap<>());
         long middle = event.at().toMillis() - (event.millis() + 1) / 2;
-        var counts = new Counts();
-        counts.succeeded = event.succeeded();
-        counts.errors.putAll(event.errorCounts());
-        counts.latencies.putAll(event.latencyCounts());
-        counts.longest = (event.longestMs() + 1) * 1000;
-        if (event.succeeded() + event.failed() >= REQUESTS_MIN) {
-            Arrays.setAll(counts.peaks, i -> counts.percentile(PERCENTS[i]));
-        }
-        intervalAt(intervals, middle).add(counts);
+        intervalAt(intervals, middle).add(Counts.of(event));
         if (intervals.size() > INTERVALS_MAX) {
             widen();
         }
     }
 
     private void widen() {
-        millis *= 2;
+        intervalMillis *= 2;
         sources.replaceAll((source, narrow) -> merge(List.of(source)));
     }
 
     private Counts intervalAt(SortedMap<Long, Counts> intervals, long time) {
-        return intervals.computeIfAbsent(time / millis * millis, any -> new Counts());
+        return intervals.computeIfAbsent(time / intervalMillis * intervalMillis, any -> new Counts());
     }
 
-    private SortedMap<Long, Counts> merge(List<Source> selected) {
+    private SortedMap<Long, Counts> merge(List<Source> group) {
         var merged = new TreeMap<Long, Counts>();
         sources.forEach((source, intervals) -> {
-            if (selected.contains(source)) {
+            if (group.contains(source)) {
                 intervals.forEach((start, counts) -> intervalAt(merged, start).add(counts));
             }
         });
@@ -71,6 +63,21 @@ final class RequestIntervals {
 
     /** Returns the series of all requests, then those of each level, workload and pair of both that select other requests. */
     List<Recording.RequestSeries> series() {
+        var series = new ArrayList<Recording.RequestSeries>();
+        groupNames()
+                .forEach((group, name) ->
+                        series.add(new Recording.RequestSeries(name, intervalMillis, summarize(group))));
+        return series;
+    }
+
+    private List<Recording.RequestInterval> summarize(List<Source> group) {
+        return merge(group).entrySet().stream()
+                .map(entry -> entry.getValue().summary(entry.getKey()))
+                .toList();
+    }
+
+    /** Returns each distinct group of sources with its name. */
+    private Map<List<Source>, String> groupNames() {
         var names = new LinkedHashMap<List<Source>, String>();
         groupBy(source -> "All requests").forEach((name, group) -> names.put(group, name));
         groupBy(Source::level).forEach((name, group) -> names.putIfAbsent(group, name));
@@ -81,14 +88,7 @@ final class RequestIntervals {
         });
         groupBy(source -> source.level() + ", workload " + source.workload())
                 .forEach((name, group) -> names.putIfAbsent(group, name));
-        var series = new ArrayList<Recording.RequestSeries>();
-        names.forEach((group, name) -> series.add(new Recording.RequestSeries(
-                name,
-                millis,
-                merge(group).entrySet().stream()
-                        .map(entry -> entry.getValue().summary(entry.getKey()))
-                        .toList())));
-        return series;
+        return names;
     }
 
     private SortedMap<String, List<Source>> groupBy(Function<Source, String> name) {
@@ -102,10 +102,22 @@ final class RequestIntervals {
         long succeeded;
 
         /** An upper bound in microseconds, which for a slow request is tighter than the bound of its bucket. */
-        long longest;
+        long maxLatencyMicros;
+
+        static Counts of(RunEvent.RequestsCounted event) {
+            var counts = new Counts();
+            counts.succeeded = event.succeeded();
+            counts.errors.putAll(event.errorCounts());
+            counts.latencies.putAll(event.latencyCounts());
+            counts.maxLatencyMicros = (event.longestMs() + 1) * 1000;
+            if (event.succeeded() + event.failed() >= REQUESTS_MIN) {
+                Arrays.setAll(counts.peaks, i -> counts.percentile(PERCENTS[i]));
+            }
+            return counts;
+        }
 
         void add(Counts other) {
-            longest = Math.max(longest, other.longest);
+            maxLatencyMicros = Math.max(maxLatencyMicros, other.maxLatencyMicros);
             succeeded += other.succeeded;
             other.errors.forEach((kind, count) -> errors.merge(kind, count, Long::sum));
             other.latencies.forEach((micros, count) -> latencies.merge(micros, count, Long::sum));
@@ -125,11 +137,11 @@ final class RequestIntervals {
         /** Returns the percentile by nearest rank, or 0 if there are no latencies. */
         private long percentile(int percent) {
             long total = latencies.values().stream().mapToLong(Long::longValue).sum();
-            long seen = 0;
+            long cumulativeCount = 0;
             for (var bucket : latencies.entrySet()) {
-                seen += bucket.getValue();
-                if (seen * 100 >= total * percent) {
-                    return Math.min(longest, bucket.getKey());
+                cumulativeCount += bucket.getValue();
+                if (cumulativeCount * 100 >= total * percent) {
+                    return Math.min(maxLatencyMicros, bucket.getKey());
                 }
             }
             return 0;

@@ -51,7 +51,6 @@ public final class RunRecorder {
             utilization.add(sample);
         } else if (event instanceof RunEvent.Backlog sample) {
             backlogs.add(sample);
-
         } else if (event instanceof RunEvent.InvariantViolated violation) {
             violations.add(violation);
         }

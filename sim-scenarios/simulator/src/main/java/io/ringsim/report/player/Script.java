@@ -6,9 +6,9 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Bundles small JavaScript modules into one script. Each module becomes an immediately invoked function, placed after
@@ -21,8 +21,8 @@ public final class Script {
     private static final Pattern IMPORT = Pattern.compile("import (\\{[^}]*}) from '\\./(\\w+)\\.js';");
     private static final Pattern EXPORT = Pattern.compile("export ((?:const|function|class) (\\w+).*)");
 
-    private final Set<String> seen = new LinkedHashSet<>();
-    private final StringBuilder packed = new StringBuilder("'use strict';\n");
+    private final Set<String> bundledModules = new LinkedHashSet<>();
+    private final StringBuilder bundle = new StringBuilder("'use strict';\n");
 
     private Script() {}
 
@@ -33,34 +33,37 @@ public final class Script {
     public static String of(String module) {
         var script = new Script();
         script.add(module);
-        return script.packed.toString();
+        return script.bundle.toString();
     }
 
     private void add(String module) {
-        if (!seen.add(module)) {
+        if (!bundledModules.add(module)) {
             return;
         }
         String source = resource(module + ".js");
-        IMPORT.matcher(source).results().forEach(needed -> add(needed.group(2)));
-        var exported = new LinkedHashSet<String>();
-        packed.append("const $").append(module).append(" = (() => {\n");
-        packed.append(source.lines()
-                .map(String::strip)
-                .filter(line -> !line.isEmpty() && !(line.startsWith("/*") && line.endsWith("*/")))
-                .map(line -> plain(line, exported))
-                .collect(Collectors.joining("\n")));
-        packed.append("\nreturn { ").append(String.join(", ", exported)).append(" };\n})();\n");
+        IMPORT.matcher(source).results().forEach(dependency -> add(dependency.group(2)));
+        var exportedNames = new LinkedHashSet<String>();
+        bundle.append("const $").append(module).append(" = (() => {\n");
+        var body = new StringJoiner("\n");
+        for (String line : source.lines().map(String::strip).toList()) {
+            boolean isComment = line.startsWith("/*") && line.endsWith("*/");
+            if (!line.isEmpty() && !isComment) {
+                body.add(stripModuleSyntax(line, exportedNames));
+            }
+        }
+        bundle.append(body);
+        bundle.append("\nreturn { ").append(String.join(", ", exportedNames)).append(" };\n})();\n");
     }
 
-    /** Rewrites an import or export line to plain JavaScript without modules. */
-    private static String plain(String line, Set<String> exported) {
+    /** Rewrites an import or export line to plain JavaScript, and adds an exported name to {@code exportedNames}. */
+    private static String stripModuleSyntax(String line, Set<String> exportedNames) {
         Matcher imports = IMPORT.matcher(line);
         if (imports.matches()) {
             return "const " + imports.group(1) + " = $" + imports.group(2) + ";";
         }
         Matcher exports = EXPORT.matcher(line);
         if (exports.matches()) {
-            exported.add(exports.group(2));
+            exportedNames.add(exports.group(2));
             return exports.group(1);
         }
         return line;

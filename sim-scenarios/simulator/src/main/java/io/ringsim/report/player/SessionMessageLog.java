@@ -10,50 +10,53 @@ import java.util.Optional;
  * their acknowledgements. The longer the session, the more files are merged into each row.
  */
 final class SessionMessageLog {
-    private static final int FILES_AT_FIRST = 4;
-    private static final int ROWS_BEFORE_MORE = 10;
+    private static final int INITIAL_FILES_PER_ROW = 4;
+    private static final int ROWS_PER_DOUBLING = 10;
+    private static final int MAX_DOUBLINGS = 20;
 
     private final List<SessionMessage> rows = new ArrayList<>();
-    private Optional<SessionMessage> files = Optional.empty();
-    private Optional<SessionMessage> acks = Optional.empty();
+    private Optional<SessionMessage> pendingFiles = Optional.empty();
+    private Optional<SessionMessage> pendingAcks = Optional.empty();
 
     void add(SessionMessage message) {
         switch (message.message()) {
-            case "File" -> {
-                int limit = FILES_AT_FIRST << Math.min(20, rows.size() / ROWS_BEFORE_MORE);
-                if (files.filter(open -> open.count() >= limit || !open.from().equals(message.from()))
-                        .isPresent()) {
-                    close();
-                }
-                files = Optional.of(files.map(open -> open.and(message)).orElse(message));
-            }
-            case "Received" ->
-                acks = Optional.of(new SessionMessage(
-                        message.at(),
-                        message.from(),
-                        message.message(),
-                        acks.map(SessionMessage::count).orElse(0) + 1,
-                        0,
-                        ""));
+            case "File" -> addFile(message);
+            case "Received" -> addAck(message);
             default -> {
-                close();
+                flushPendingRows();
                 rows.add(message);
             }
         }
     }
 
-    private void close() {
-        files.ifPresent(rows::add);
-        acks.ifPresent(rows::add);
-        files = Optional.empty();
-        acks = Optional.empty();
+    private void addFile(SessionMessage file) {
+        int filesPerRow = INITIAL_FILES_PER_ROW << Math.min(MAX_DOUBLINGS, rows.size() / ROWS_PER_DOUBLING);
+        boolean startsNewRow = pendingFiles
+                .filter(row -> row.count() >= filesPerRow || !row.from().equals(file.from()))
+                .isPresent();
+        if (startsNewRow) {
+            flushPendingRows();
+        }
+        pendingFiles = Optional.of(pendingFiles.map(row -> row.and(file)).orElse(file));
+    }
+
+    private void addAck(SessionMessage ack) {
+        int count = pendingAcks.map(SessionMessage::count).orElse(0) + 1;
+        pendingAcks = Optional.of(new SessionMessage(ack.at(), ack.from(), ack.message(), count, 0, ""));
+    }
+
+    private void flushPendingRows() {
+        pendingFiles.ifPresent(rows::add);
+        pendingAcks.ifPresent(rows::add);
+        pendingFiles = Optional.empty();
+        pendingAcks = Optional.empty();
     }
 
     /** Returns the rows so far, in time order. */
     List<SessionMessage> rows() {
         var allRows = new ArrayList<>(rows);
-        files.ifPresent(allRows::add);
-        acks.ifPresent(allRows::add);
+        pendingFiles.ifPresent(allRows::add);
+        pendingAcks.ifPresent(allRows::add);
         return allRows;
     }
 }

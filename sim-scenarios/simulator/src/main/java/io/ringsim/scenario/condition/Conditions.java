@@ -25,18 +25,18 @@ public final class Conditions {
     }
 
     private static Function<List<NodeId>, Condition> ofEveryNode(String subject, String words, String text) {
-        var kind = UpOrDownMark.read(words, List.of()).orElseGet(() -> kind(words, text));
+        var factory = UpOrDownMark.read(words, List.of()).orElseGet(() -> parseKind(words, text));
         return nodes -> {
             var perNode = nodes.stream()
-                    .map(UpOrDownMark.read(words, nodes).orElse(kind))
+                    .map(UpOrDownMark.read(words, nodes).orElse(factory))
                     .toList();
             return perNode.get(0).subject().equals(subject) ? perNode.get(0) : new EveryNode(subject, perNode);
         };
     }
 
-    private static Function<NodeId, Condition> kind(String words, String text) {
+    private static Function<NodeId, Condition> parseKind(String words, String text) {
         return KINDS.stream()
-                .flatMap(kind -> kind.apply(words).stream())
+                .flatMap(parser -> parser.apply(words).stream())
                 .findFirst()
                 .orElseThrow(
                         () -> new MalformedTextException(

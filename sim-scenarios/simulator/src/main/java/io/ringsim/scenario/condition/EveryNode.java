@@ -18,20 +18,21 @@ record EveryNode(String subject, List<Condition> each) implements Condition {
 
     @Override
     public boolean holds(Observations run) {
-        return all(run, condition -> condition.holds(run));
+        return holdsForPresentNodes(run, condition -> condition.holds(run));
     }
 
     @Override
     public boolean isImminent(Observations run) {
-        return all(run, condition -> condition.isImminent(run));
+        return holdsForPresentNodes(run, condition -> condition.isImminent(run));
     }
 
-    private boolean all(Observations run, Predicate<Condition> test) {
-        return each.stream()
-                        .allMatch(test.or(condition -> run.find(new NodeId(condition.subject()))
-                                .filter(NodeInspector::isPresent)
-                                .isEmpty()))
+    private boolean holdsForPresentNodes(Observations run, Predicate<Condition> test) {
+        return each.stream().allMatch(condition -> test.test(condition) || isAbsent(condition.subject(), run))
                 && each.stream().anyMatch(test);
+    }
+
+    private static boolean isAbsent(String node, Observations run) {
+        return run.find(new NodeId(node)).filter(NodeInspector::isPresent).isEmpty();
     }
 
     @Override

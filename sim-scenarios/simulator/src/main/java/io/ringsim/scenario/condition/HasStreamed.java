@@ -53,11 +53,13 @@ public record HasStreamed(NodeId node, Direction direction, double fraction) imp
             return (isIdle || lastOperation.orElseThrow().bytesSent() > 0)
                     && run.reportAfter(node, ring.streams().untilSent(node, fraction));
         }
-        return (isIdle && run.reportAfter(node, ring.streams().untilReceived(node, fraction)))
-                || lastOperation
-                        .map(TrackedOperation::progress)
-                        .filter(progress -> progress.total() > 0
-                                && run.reportAfter(node, fraction * progress.total() - progress.bytes()))
-                        .isPresent();
+        if (isIdle && run.reportAfter(node, ring.streams().untilReceived(node, fraction))) {
+            return true;
+        }
+        var progress = lastOperation.map(TrackedOperation::progress).orElse(null);
+        if (progress == null || progress.total() <= 0) {
+            return false;
+        }
+        return run.reportAfter(node, fraction * progress.total() - progress.bytes());
     }
 }

@@ -37,7 +37,7 @@ public record InState(NodeId node, NodeState state) implements Condition {
     public boolean holds(Observations run) {
         return isImminent(run)
                 && run.nodeStates().stream()
-                        .allMatch(candidate -> candidate.mode().hasLeft() || sees(candidate));
+                        .allMatch(candidate -> candidate.mode().hasLeft() || isSeenBy(candidate));
     }
 
     /**
@@ -52,7 +52,7 @@ public record InState(NodeId node, NodeState state) implements Condition {
                         .anyMatch(candidate -> candidate.isRunning() && candidate.mode() == state.mode());
     }
 
-    private boolean sees(Node.State observer) {
+    private boolean isSeenBy(Node.State observer) {
         var view = observer.knowledge().view();
         boolean isMember = view.ring().isMember(node);
         return switch (state) {

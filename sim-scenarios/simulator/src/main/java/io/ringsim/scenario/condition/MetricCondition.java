@@ -96,7 +96,7 @@ public record MetricCondition(
 
     @Override
     public Condition startWaiting(Duration now) {
-        return new Waiting(now);
+        return new WaitingCondition(now);
     }
 
     /** Evaluates the comparison once, without regard to {@link #lasting}. */
@@ -113,8 +113,8 @@ public record MetricCondition(
 
     /** Returns the amount by which the metric falls short of the bound; NaN if it has no value. */
     private double shortfall(MetricQuery query, Reading reading) {
-        double above = reading.value() - query.parse(bound);
-        return operator.startsWith(">") ? -above : above;
+        double excess = reading.value() - query.parse(bound);
+        return operator.startsWith(">") ? -excess : excess;
     }
 
     /** By default, a duration covers the whole run. So does a total, such as {@code streamed}, unless it has to last. */
@@ -126,19 +126,19 @@ public record MetricCondition(
     }
 
     /** The evaluations of the condition while one step waits for it. */
-    private final class Waiting implements Condition {
-        private final Duration since;
-        private Duration next;
+    private final class WaitingCondition implements Condition {
+        private final Duration waitStart;
+        private Duration nextEvaluationTime;
         private Optional<Duration> trueSince = Optional.empty();
         private boolean hasHeld;
-        private double closest = Double.POSITIVE_INFINITY;
-        private Duration approachedAt;
-        private String state = "";
+        private double smallestShortfall = Double.POSITIVE_INFINITY;
+        private Duration lastApproachTime;
+        private String observation = "";
 
-        Waiting(Duration since) {
-            this.since = since;
-            this.next = since;
-            this.approachedAt = since;
+        WaitingCondition(Duration waitStart) {
+            this.waitStart = waitStart;
+            this.nextEvaluationTime = waitStart;
+            this.lastApproachTime = waitStart;
         }
 
         @Override
@@ -154,12 +154,12 @@ public record MetricCondition(
         @Override
         public boolean holds(Observations run) {
             var now = run.ring().now();
-            if (!hasHeld && now.compareTo(next) >= 0) {
+            if (!hasHeld && now.compareTo(nextEvaluationTime) >= 0) {
                 evaluate(run.measurements());
                 var times = new TreeSet<>(List.of(now.plus(interval())));
-                within.ifPresent(limit -> times.add(since.plus(limit)));
+                within.ifPresent(limit -> times.add(waitStart.plus(limit)));
                 trueSince.ifPresent(start -> times.add(start.plus(lasting)));
-                next = requireNonNull(times.higher(now));
+                nextEvaluationTime = requireNonNull(times.higher(now));
             }
             return hasHeld;
         }
@@ -169,14 +169,16 @@ public record MetricCondition(
             var reading = read(query, run);
             if (!reading.hasValue()) {
                 // A window without a request neither confirms nor interrupts the comparison.
-                state = closest == Double.POSITIVE_INFINITY ? reading.detail() : state;
+                if (smallestShortfall == Double.POSITIVE_INFINITY) {
+                    observation = reading.detail();
+                }
                 return;
             }
             double shortfall = shortfall(query, reading);
-            if (shortfall < closest) {
-                closest = shortfall;
-                approachedAt = run.now();
-                state = "the closest value was " + query.metric().format(reading.value());
+            if (shortfall < smallestShortfall) {
+                smallestShortfall = shortfall;
+                lastApproachTime = run.now();
+                observation = "the closest value was " + query.metric().format(reading.value());
             }
             if (!isMet(shortfall)) {
                 trueSince = Optional.empty();
@@ -184,29 +186,29 @@ public record MetricCondition(
             }
             trueSince = trueSince.or(() -> Optional.of(run.now()));
             hasHeld = run.now().minus(trueSince.get()).compareTo(lasting) >= 0;
-            state = "it was true for a shorter time";
+            observation = "it was true for a shorter time";
         }
 
         @Override
         public Optional<Duration> nextEvaluation() {
-            return Optional.of(next);
+            return Optional.of(nextEvaluationTime);
         }
 
         /** A backlog that is still shrinking, or a disk that is still filling, keeps the run going. */
         @Override
         public boolean isImminent(Observations run) {
-            var end = approachedAt.plus(lasting).plus(STAGNATION_MAX);
+            var end = lastApproachTime.plus(lasting).plus(STAGNATION_MAX);
             return within.isPresent() || run.ring().now().compareTo(end) < 0;
         }
 
         @Override
         public boolean hasExpired(Duration now) {
-            return within.isPresent() && now.compareTo(since.plus(within.get())) >= 0;
+            return within.isPresent() && now.compareTo(waitStart.plus(within.get())) >= 0;
         }
 
         @Override
         public String observed() {
-            return state;
+            return observation;
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.ringsim.scenario.condition;
 
 import io.ringsim.node.Mode;
+import io.ringsim.process.NodeInspector;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Condition;
 import io.ringsim.scenario.Observations;
@@ -34,11 +35,14 @@ public record UpOrDownMark(NodeId node, boolean up, List<NodeId> group) implemen
     @Override
     public boolean holds(Observations run) {
         return run.find(node)
-                .filter(inspector -> up
-                        ? inspector.isUp()
-                        : (inspector.ownsTokens() || !inspector.isRunning() || inspector.mode() != Mode.STARTING)
-                                && inspector.isDown(group))
+                .filter(inspector -> up ? inspector.isUp() : isMarkedDown(inspector))
                 .isPresent();
+    }
+
+    /** A new node that is still starting is not down, although no member marks it up yet. */
+    private boolean isMarkedDown(NodeInspector inspector) {
+        boolean isStartingUp = !inspector.ownsTokens() && inspector.isRunning() && inspector.mode() == Mode.STARTING;
+        return !isStartingUp && inspector.isDown(group);
     }
 
     @Override

@@ -26,13 +26,13 @@ import java.util.Optional;
 public record ClockSkew(NodeId node, Duration ahead, Optional<Duration> duration) implements NodeFault {
     static final String NAME = "wrong-clock";
     private static final String REMEDY = "use ahead: 5s or behind: 5s";
-    private static final KeyType<Duration> AMOUNT =
+    private static final KeyType<Duration> OFFSET_TYPE =
             KeyType.TIME.where(time -> !time.isZero(), "the clock offset must not be zero", REMEDY);
     private static final Form<Duration> OFFSET = Form.<Duration, Duration, Duration>of(
                     Duration::minus,
-                    FormKey.optional("ahead", AMOUNT, Duration.ZERO)
+                    FormKey.optional("ahead", OFFSET_TYPE, Duration.ZERO)
                             .from(offset -> offset.isNegative() ? Duration.ZERO : offset),
-                    FormKey.optional("behind", AMOUNT, Duration.ZERO)
+                    FormKey.optional("behind", OFFSET_TYPE, Duration.ZERO)
                             .from(offset -> offset.isNegative() ? offset.abs() : Duration.ZERO))
             .where(MappingSchema.exactlyOne("ahead", "behind"))
             .checking(ClockSkew::requireOneOffset);
@@ -60,9 +60,9 @@ public record ClockSkew(NodeId node, Duration ahead, Optional<Duration> duration
     }
 
     static Optional<ClockSkew> generate(FaultDraw faultDraw) {
-        var by = Duration.ofMillis((long) faultDraw.between(MILLIS_MIN, MILLIS_MAX));
+        var skew = Duration.ofMillis((long) faultDraw.between(MILLIS_MIN, MILLIS_MAX));
         return Optional.of(
-                new ClockSkew(faultDraw.node(), faultDraw.nextBoolean() ? by : by.negated(), faultDraw.duration()));
+                new ClockSkew(faultDraw.node(), faultDraw.nextBoolean() ? skew : skew.negated(), faultDraw.duration()));
     }
 
     @Override

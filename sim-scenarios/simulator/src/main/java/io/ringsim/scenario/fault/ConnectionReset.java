@@ -52,15 +52,15 @@ public record ConnectionReset(Links links) implements Fault {
     @Override
     public void inject(InjectionContext context) {
         var ring = context.ring();
-        var affected = links.linkSet();
-        var running = ring.nodes().stream()
+        var affectedLinks = links.linkSet();
+        var runningNodes = ring.nodes().stream()
                 .filter(RunningNode::isRunning)
                 .map(RunningNode::id)
                 .toList();
         boolean hasTarget = false;
-        for (var from : running) {
-            for (var to : running) {
-                if (affected.contains(from, to)) {
+        for (var from : runningNodes) {
+            for (var to : runningNodes) {
+                if (affectedLinks.contains(from, to)) {
                     hasTarget = true;
                     context.recordDisturbedMessage(from, to, ring.deployment().reconnectionTime());
                 }
@@ -68,7 +68,7 @@ public record ConnectionReset(Links links) implements Fault {
         }
         if (hasTarget) {
             context.recordInstant(this, links.toString(), Injection.INSTANT);
-            ring.network().reset(affected);
+            ring.network().reset(affectedLinks);
         } else {
             context.recordInstant(this, links + " had no connection", Injection.NO_TARGET);
         }

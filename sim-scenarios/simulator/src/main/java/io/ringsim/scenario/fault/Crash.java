@@ -132,30 +132,37 @@ public record Crash(Kind kind, List<NodeId> nodes, Optional<Duration> restartAft
     /** Records a separate fault for each node, because each can be restarted on its own. */
     @Override
     public void inject(InjectionContext context) {
-        var crashed = new ArrayList<RunningNode>();
+        var crashedNodes = new ArrayList<RunningNode>();
         for (var id : nodes) {
-            context.find(this, id).filter(node -> !crashed.contains(node)).ifPresent(node -> {
-                if (!node.isRunning() && kind != Kind.LOSE_DISK) {
-                    context.recordInstant(this, id + " was not running", Injection.NO_TARGET);
-                    return;
-                }
-                if (kind == Kind.WRONG_DIRECTORY) {
-                    context.ring().deployment().tryWrongDirectory(node);
-                }
-                if (node.isRunning()) {
-                    node.stop(kind.shutdown);
-                }
-                if (kind == Kind.LOSE_DISK) {
-                    node.loseDisk();
-                }
-                crashed.addAll(node.sharingProcess());
-            });
+            var node = context.find(this, id).orElse(null);
+            if (node == null || crashedNodes.contains(node)) {
+                continue;
+            }
+            if (node.isRunning() || kind == Kind.LOSE_DISK) {
+                endProcess(node, context);
+                crashedNodes.addAll(node.sharingProcess());
+            } else {
+                context.recordInstant(this, id + " was not running", Injection.NO_TARGET);
+            }
         }
-        crashed.forEach(node -> context.recordStart(
+
+        crashedNodes.forEach(node -> context.recordStart(
                 new Crash(kind, List.of(node.id()), restartAfter),
                 node.id().toString(),
                 restartAfter,
                 () -> start(node)));
+    }
+
+    private void endProcess(RunningNode node, InjectionContext context) {
+        if (kind == Kind.WRONG_DIRECTORY) {
+            context.ring().deployment().tryWrongDirectory(node);
+        }
+        if (node.isRunning()) {
+            node.stop(kind.shutdown);
+        }
+        if (kind == Kind.LOSE_DISK) {
+            node.loseDisk();
+        }
     }
 
     static void start(RunningNode crashed) {

@@ -22,6 +22,7 @@ import java.util.function.Predicate;
 public final class FaultDraw {
     private static final double RATE_MIN = 0.001;
     private static final double RATE_MAX = 0.5;
+    private static final double SINGLE_CRASH_PROBABILITY = 0.6;
 
     private final Scenario scenario;
     private final Duration duration;
@@ -49,28 +50,32 @@ public final class FaultDraw {
         this.maxDuration = maxDuration;
         this.target = target;
         this.random = random;
-        var alive = aliveAt(scenario, at);
-        this.nodes =
-                scenario.processes().firstNodes(alive.size() < 2 ? scenario.nodes() : alive); // a link has two ends
+        var liveNodes = liveNodesAt(scenario, at);
+        // A link needs two ends, even if one of them is dead.
+        this.nodes = scenario.processes().firstNodes(liveNodes.size() < 2 ? scenario.nodes() : liveNodes);
     }
 
     /** Returns the nodes, without those that have crashed for good by the given time. */
-    private static List<NodeId> aliveAt(Scenario scenario, Duration time) {
-        var alive = new ArrayList<>(scenario.nodes());
+    private static List<NodeId> liveNodesAt(Scenario scenario, Duration time) {
+        var liveNodes = new ArrayList<>(scenario.nodes());
         var steps = new StepOrder(scenario.timeline()).withKnownTimes();
         for (var step : steps) {
-            if (step.start() instanceof Step.At at
-                    && at.time().compareTo(time) <= 0
+            boolean hasStarted = step.start() instanceof Step.At at && at.time().compareTo(time) <= 0;
+            if (hasStarted
                     && step.action() instanceof Crash crash
                     && crash.restartAfter().isEmpty()) {
                 crash.nodes().stream()
-                        .filter(node -> steps.stream()
-                                .noneMatch(other -> OperatorAction.matches(other, OperationKind.REPLACE, node)
-                                        || other.action().equals(new Start(node))))
-                        .forEach(alive::remove);
+                        .filter(node -> !isBroughtBack(node, steps))
+                        .forEach(liveNodes::remove);
             }
         }
-        return alive;
+        return liveNodes;
+    }
+
+    private static boolean isBroughtBack(NodeId node, List<Step> steps) {
+        return steps.stream()
+                .anyMatch(step -> OperatorAction.matches(step, OperationKind.REPLACE, node)
+                        || step.action().equals(new Start(node)));
     }
 
     MembershipKind membership() {
@@ -104,15 +109,18 @@ public final class FaultDraw {
     }
 
     NodeId node() {
-        return shuffled().get(0);
+        return shuffledNodes().get(0);
     }
 
     /** Returns all nodes in random order. The target comes first. */
-    private List<NodeId> shuffled() {
-        var shuffled = new ArrayList<>(nodes);
-        random.shuffle(shuffled);
-        target.filter(shuffled::remove).ifPresent(node -> shuffled.add(0, node));
-        return shuffled;
+    private List<NodeId> shuffledNodes() {
+        var shuffledNodes = new ArrayList<>(nodes);
+        random.shuffle(shuffledNodes);
+        if (target.isPresent() && shuffledNodes.contains(target.get())) {
+            shuffledNodes.remove(target.get());
+            shuffledNodes.add(0, target.get());
+        }
+        return shuffledNodes;
     }
 
     /**
@@ -120,29 +128,29 @@ public final class FaultDraw {
      * replaces.
      */
     List<NodeId> nodesToCrash() {
-        var candidates = shuffled();
+        var candidates = shuffledNodes();
         candidates.removeIf(this::staysDead);
-        int count = candidates.isEmpty() || random.withProbability(0.6) ? 1 : 1 + random.nextInt(candidates.size());
+        int count = candidates.isEmpty() || random.withProbability(SINGLE_CRASH_PROBABILITY)
+                ? 1
+                : 1 + random.nextInt(candidates.size());
         return scenario.processes().sharedWith(candidates.subList(0, Math.min(count, candidates.size())));
     }
 
     private boolean staysDead(NodeId node) {
-        return scenario.timeline().stream()
-                .map(Step::action)
-                .anyMatch(action -> (action instanceof Crash crash
-                                && crash.restartAfter().isEmpty()
-                                && crash.nodes().contains(node))
-                        || (action instanceof OperatorAction.Requested requested
-                                && requested
-                                        .request()
-                                        .dead()
-                                        .filter(node::equals)
-                                        .isPresent()));
+        return scenario.timeline().stream().anyMatch(step -> leavesDead(step.action(), node));
+    }
+
+    private static boolean leavesDead(Step.Action action, NodeId node) {
+        if (action instanceof Crash crash) {
+            return crash.restartAfter().isEmpty() && crash.nodes().contains(node);
+        }
+        return action instanceof OperatorAction.Requested requested
+                && requested.request().dead().equals(Optional.of(node));
     }
 
     /** Picks the links between two random groups of nodes, sometimes in one direction only. */
     Links links() {
-        var split = FaultChoices.split(shuffled(), random);
+        var split = FaultChoices.split(shuffledNodes(), random);
         return new Links(
                 List.of(
                         scenario.processes().sharedWith(split.some()),
@@ -152,7 +160,7 @@ public final class FaultDraw {
 
     /** Picks the link between two processes. */
     Links link() {
-        var ends = shuffled();
+        var ends = shuffledNodes();
         return new Links(
                 List.of(
                         scenario.processes().sharedWith(ends.get(0)),
@@ -162,7 +170,6 @@ public final class FaultDraw {
 
     /** Picks a type of message that the scenario sends. Returns empty if none is suitable. */
     Optional<Verb> verb(Predicate<Verb> isSuitable) {
-
         var verbs = Verb.randomTargets(scenario).stream().filter(isSuitable).toList();
         return verbs.isEmpty() ? Optional.empty() : Optional.of(random.pick(verbs));
     }
@@ -172,7 +179,7 @@ public final class FaultDraw {
     }
 
     Links linksOrAll() {
-        return random.withProbability(0.5) ? Links.ALL : links();
+        return nextBoolean() ? Links.ALL : links();
     }
 
     /** Returns true or false with equal probability. */

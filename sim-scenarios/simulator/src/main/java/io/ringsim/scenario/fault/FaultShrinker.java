@@ -19,22 +19,22 @@ final class FaultShrinker {
     private FaultShrinker() {}
 
     static List<Fault> of(
-            Links links, Optional<Duration> duration, BiFunction<Links, Optional<Duration>, Fault> fault) {
+            Links links, Optional<Duration> duration, BiFunction<Links, Optional<Duration>, Fault> factory) {
         return Stream.concat(
-                        shorter(duration, time -> fault.apply(links, time)).stream(),
-                        narrower(links).map(fewer -> fault.apply(fewer, duration)))
+                        shorter(duration, time -> factory.apply(links, time)).stream(),
+                        narrowerLinks(links).map(fewer -> factory.apply(fewer, duration)))
                 .toList();
     }
 
-    static List<Fault> shorter(Optional<Duration> duration, Function<Optional<Duration>, Fault> fault) {
+    static List<Fault> shorter(Optional<Duration> duration, Function<Optional<Duration>, Fault> factory) {
         return DIVISORS.stream()
-                .flatMap(part -> duration.map(time -> Duration.ofMillis(time.toMillis() / part)).stream())
+                .flatMap(divisor -> duration.map(time -> Duration.ofMillis(time.toMillis() / divisor)).stream())
                 .filter(time -> time.compareTo(SHORTEST) >= 0)
-                .map(time -> fault.apply(Optional.of(time)))
+                .map(time -> factory.apply(Optional.of(time)))
                 .toList();
     }
 
-    private static Stream<Links> narrower(Links links) {
+    private static Stream<Links> narrowerLinks(Links links) {
         var fewer = new ArrayList<Links>();
         for (int i = 0; i < links.groups().size(); i++) {
             for (var group : without(links.groups().get(i))) {

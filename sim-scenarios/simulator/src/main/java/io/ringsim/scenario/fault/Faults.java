@@ -92,12 +92,12 @@ public final class Faults {
      * @return empty if they have no such fault, or if the scenario sends none of the verbs
      */
     public static Optional<Fault> generateLasting(List<Verb> verbs, List<String> kinds, FaultDraw faultDraw) {
-        var allowed = Stream.of(MessageFault.Kind.LOSS, MessageFault.Kind.LOSS, MessageFault.Kind.DELAY)
+        var allowedKinds = Stream.of(MessageFault.Kind.LOSS, MessageFault.Kind.LOSS, MessageFault.Kind.DELAY)
                 .filter(kind -> kinds.contains(kind.withSelector().name()))
                 .toList();
         return faultDraw
-                .verb(verb -> verbs.contains(verb) && !allowed.isEmpty())
-                .<Fault>map(verb -> faultDraw.pick(allowed).generateLasting(verb, faultDraw))
+                .verb(verb -> verbs.contains(verb) && !allowedKinds.isEmpty())
+                .<Fault>map(verb -> faultDraw.pick(allowedKinds).generateLasting(verb, faultDraw))
                 .filter(fault -> fault.unmetNeed(faultDraw.membership()).isEmpty());
     }
 
@@ -168,27 +168,37 @@ public final class Faults {
         Optional<Fault> fault = Yaml.read(Source.of("step", text), problems)
                 .flatMap(yaml -> Keys.of(yaml, "the step", problems))
                 .filter(step -> step.has("do") || step.require("fault", "use { fault: crash, node: n3 }"))
-                .flatMap(step -> {
-                    var symbols = new ScenarioSymbols(problems);
-                    symbols.model(model);
-                    ring.nodes().forEach(node -> {
-                        symbols.addNode(node.id(), step.place());
-                        symbols.locate(node.id(), node.location());
-                    });
-                    step.present(List.of("at", "when"))
-                            .forEach(key -> step.error(key, key + " is not allowed", "use the delay"));
-                    var read = step.text(step.has("do") ? "do" : "fault").flatMap(name -> read(name, step, symbols));
-                    step.finish();
-                    return read;
-                });
-        fault.flatMap(read -> read.unmetNeed(ring.membership())).ifPresent(need -> {
+                .flatMap(step -> readImmediateStep(step, symbolsOf(ring, model, step, problems)));
+
+        var unmetNeed = fault.flatMap(parsed -> parsed.unmetNeed(ring.membership()));
+        if (unmetNeed.isPresent()) {
+            var need = unmetNeed.get();
             throw new IllegalArgumentException("invalid step " + text + ": " + need.reason() + "; " + need.remedy());
-        });
+        }
         if (problems.hasErrors()) {
             var first = problems.errors().get(0);
             throw new IllegalArgumentException("invalid step " + text + ": " + first.what()
                     + (first.remedy().isEmpty() ? "" : "; " + first.remedy()));
         }
         return fault.orElseThrow();
+    }
+
+    private static ScenarioSymbols symbolsOf(RunningRing ring, Model model, Keys step, Problems problems) {
+        var symbols = new ScenarioSymbols(problems);
+        symbols.setModel(model);
+        for (var node : ring.nodes()) {
+            symbols.addNode(node.id(), step.place());
+            symbols.locate(node.id(), node.location());
+        }
+        return symbols;
+    }
+
+    private static Optional<Fault> readImmediateStep(Keys step, ScenarioSymbols symbols) {
+        for (var key : step.present(List.of("at", "when"))) {
+            step.error(key, key + " is not allowed", "use the delay");
+        }
+        Optional<Fault> fault = step.text(step.has("do") ? "do" : "fault").flatMap(name -> read(name, step, symbols));
+        step.finish();
+        return fault;
     }
 }

@@ -33,7 +33,9 @@ public record Heal() implements Fault {
 
     @Override
     public boolean ends(Fault other) {
-        return other.crashed().isEmpty() && other.restarted().isEmpty() && !other.hasFixedDuration() && !equals(other);
+        boolean stopsOrStartsNodes =
+                !other.crashed().isEmpty() || !other.restarted().isEmpty();
+        return !stopsOrStartsNodes && !other.hasFixedDuration() && !equals(other);
     }
 
     @Override

@@ -18,7 +18,7 @@ import java.util.function.Function;
 
 /** The keys that select the {@link Links} of a fault. */
 record LinkKeys(Keys keys, ScenarioSymbols symbols) {
-    private static final String BETWEEN = "use between: [n2, n7] or between: [[n1, n2], [n3, n4]]";
+    private static final String BETWEEN_REMEDY = "use between: [n2, n7] or between: [[n1, n2], [n3, n4]]";
     private static final MappingSchema SIDES = MappingSchema.EMPTY.optionalKey("between", "groups");
     private static final MappingSchema ONE_WAY = MappingSchema.EMPTY.optionalKey("one_way", "flag");
     private static final MappingSchema NODE_OR_SIDES = MappingSchema.EMPTY
@@ -32,13 +32,14 @@ record LinkKeys(Keys keys, ScenarioSymbols symbols) {
     static final Form<Links> SOME = form(SIDES.requiredKey("between", "groups").and(ONE_WAY), LinkKeys::links);
 
     /** The links between groups of nodes, or those of one node. */
-    static final Form<Links> OF_NODE_OR_SOME = form(NODE_OR_SIDES.and(ONE_WAY), LinkKeys::nodeOrLinks);
+    static final Form<Links> OF_NODE_OR_SOME = form(NODE_OR_SIDES.and(ONE_WAY), LinkKeys::readNodeOrLinks);
 
     /** Like {@link #OF_NODE_OR_SOME}, for a fault that rejects {@code one_way}. */
-    static final Form<Links> BOTH_WAYS = form(NODE_OR_SIDES, LinkKeys::nodeOrLinks);
+    static final Form<Links> BOTH_WAYS = form(NODE_OR_SIDES, LinkKeys::readNodeOrLinks);
 
     /** The links between groups of nodes, or from senders to receivers. The default is all links. */
-    static final Form<Links> ANY = form(SIDES.and(ONE_WAY).and(FROM.schema()).and(TO.schema()), LinkKeys::linksOrAll)
+    static final Form<Links> ANY = form(
+                    SIDES.and(ONE_WAY).and(FROM.schema()).and(TO.schema()), LinkKeys::readLinksOrAll)
             .where("{ \"not\": { \"allOf\": [ %s, %s ] } }"
                     .formatted(MappingSchema.anyOf("from", "to"), MappingSchema.anyOf("between", "one_way")));
 
@@ -66,16 +67,16 @@ record LinkKeys(Keys keys, ScenarioSymbols symbols) {
     }
 
     /** Parses {@code between:}, or {@code from:} and {@code to:}. Returns all links if none is given. */
-    private Optional<Links> linksOrAll() {
-        var sides = keys.present(List.of("between", "one_way"));
-        var ends = keys.present(List.of("from", "to"));
-        if (ends.isEmpty()) {
+    private Optional<Links> readLinksOrAll() {
+        var sideKeys = keys.present(List.of("between", "one_way"));
+        var endpointKeys = keys.present(List.of("from", "to"));
+        if (endpointKeys.isEmpty()) {
             boolean isAll = !keys.has("between") && !keys.bool("one_way").orElse(false);
             return isAll ? Optional.of(Links.ALL) : links();
         }
-        if (!sides.isEmpty()) {
+        if (!sideKeys.isEmpty()) {
             keys.error(
-                    ends.get(0) + " and " + sides.get(0) + " are mutually exclusive",
+                    endpointKeys.get(0) + " and " + sideKeys.get(0) + " are mutually exclusive",
                     "use from: n2, to: n7 or between: [n2, n7]");
             return Optional.empty();
         }
@@ -85,37 +86,38 @@ record LinkKeys(Keys keys, ScenarioSymbols symbols) {
             keys.error("to", "a node sends no messages to itself", "use different nodes in from and to");
             return Optional.empty();
         }
-        return Optional.of(Links.fromTo(from, to)).filter(links -> areWholeHosts(ends.get(0), links.groups()));
+        var links = Links.fromTo(from, to);
+        return requireWholeHosts(endpointKeys.get(0), links.groups()) ? Optional.of(links) : Optional.empty();
     }
 
     /** Reports a group that splits a host. Only a fault with a {@link MessageSelector} can tell its nodes apart. */
-    private boolean areWholeHosts(String key, List<List<NodeId>> groups) {
-        var split = groups.stream()
+    private boolean requireWholeHosts(String key, List<List<NodeId>> groups) {
+        var partialGroup = groups.stream()
                 .filter(group -> keys.peek("message").isEmpty()
                         && !group.containsAll(symbols.processes().sharedWith(group)))
                 .findFirst();
-        split.ifPresent(group -> keys.error(
+        partialGroup.ifPresent(group -> keys.error(
                 key,
                 "the nodes of a host share its links, but " + group + " has only some of them",
                 "name whole hosts, such as " + symbols.processes().sharedWith(group) + ", or a rack"));
-        return split.isEmpty();
+        return partialGroup.isEmpty();
     }
 
     /** Parses {@code node:} or {@code between:}, one of which is required. */
-    private Optional<Links> nodeOrLinks() {
-        var sides = keys.present(List.of("between", "one_way"));
+    private Optional<Links> readNodeOrLinks() {
+        var sideKeys = keys.present(List.of("between", "one_way"));
         if (!keys.has("node") && keys.misspelled(List.of("between")).isPresent()) {
             return Optional.empty(); // reported as an unknown key
         }
-        if (keys.has("node") == !sides.isEmpty()) {
+        if (keys.has("node") == !sideKeys.isEmpty()) {
             keys.error(
-                    sides.isEmpty()
+                    sideKeys.isEmpty()
                             ? "the step does not specify the affected links"
-                            : "node and " + sides.get(0) + " are mutually exclusive",
+                            : "node and " + sideKeys.get(0) + " are mutually exclusive",
                     "use node: n3 or between: [n2, n7]");
             return Optional.empty();
         }
-        return sides.isEmpty()
+        return sideKeys.isEmpty()
                 ? FaultKeys.NODE
                         .read(keys, symbols)
                         .map(node -> new Links(List.of(symbols.processes().sharedWith(node)), false))
@@ -125,17 +127,17 @@ record LinkKeys(Keys keys, ScenarioSymbols symbols) {
     /** Parses {@code between:}, which is required. */
     private Optional<Links> links() {
         boolean oneWay = keys.bool("one_way").orElse(false);
-        return keys.require("between", BETWEEN)
+        return keys.require("between", BETWEEN_REMEDY)
                 ? groups("between").flatMap(groups -> links("between", groups, oneWay))
                 : Optional.empty();
     }
 
     private Optional<Links> links(String key, List<List<NodeId>> groups, boolean oneWay) {
         if (groups.size() < 2 || groups.stream().anyMatch(List::isEmpty)) {
-            keys.error(key, "between needs two or more sides", BETWEEN);
+            keys.error(key, "between needs two or more sides", BETWEEN_REMEDY);
             return Optional.empty();
         }
-        if (!areWholeHosts(key, groups)) {
+        if (!requireWholeHosts(key, groups)) {
             return Optional.empty();
         }
         if (oneWay && groups.size() != 2) {
@@ -148,36 +150,41 @@ record LinkKeys(Keys keys, ScenarioSymbols symbols) {
     /** Parses the node groups, where {@code all} means all other nodes. Reports errors and returns empty if a node is unknown. */
     private Optional<List<List<NodeId>>> groups(String key) {
         var groups = new ArrayList<List<NodeId>>();
-        var seen = new ArrayList<NodeId>();
+        var listedNodes = new ArrayList<NodeId>();
         boolean allKnown = true;
-        int rest = -1;
+        int allIndex = -1;
         for (Yaml item : keys.list(key)) {
             var group = new ArrayList<NodeId>();
-            if (rest < 0 && item instanceof Yaml.Scalar side && side.text().equals("all") && symbols.isGroup("all")) {
-                rest = groups.size();
+            if (allIndex < 0 && isAll(item)) {
+                allIndex = groups.size();
                 groups.add(group);
                 continue;
             }
             for (Yaml member : Keys.items(item, key, symbols.problems())) {
-                var matched = symbols.target(member, key);
-                allKnown &= !matched.isEmpty();
-                matched.stream()
-                        .filter(seen::contains)
+                var nodes = symbols.target(member, key);
+                allKnown &= !nodes.isEmpty();
+                nodes.stream()
+                        .filter(listedNodes::contains)
                         .findFirst()
                         .ifPresent(id -> symbols.problems()
                                 .error(member.place(), id + " is listed twice", "put each node on one side"));
-                seen.addAll(matched);
-                group.addAll(matched);
+                listedNodes.addAll(nodes);
+                group.addAll(nodes);
             }
             groups.add(group);
         }
-        if (rest >= 0) {
+
+        if (allIndex >= 0) {
             groups.set(
-                    rest,
+                    allIndex,
                     symbols.locations().keySet().stream()
-                            .filter(node -> !seen.contains(node))
+                            .filter(node -> !listedNodes.contains(node))
                             .toList());
         }
         return allKnown ? Optional.of(groups) : Optional.empty();
+    }
+
+    private boolean isAll(Yaml item) {
+        return item instanceof Yaml.Scalar side && side.text().equals("all") && symbols.isGroup("all");
     }
 }

@@ -47,6 +47,7 @@ public record MessageFault(
     private static final double NEXT_MAX = 20;
     private static final double LASTING_RATE_MIN = 0.5;
     private static final double LASTING_DELAY_MILLIS_MIN = 100;
+    private static final double LASTING_DELAY_DIVISOR = 6;
 
     /** The effect on a message. */
     public enum Kind {
@@ -71,14 +72,14 @@ public record MessageFault(
 
         FaultKind<MessageFault> definition() {
             var form = switch (this) {
-                case LOSS, DUPLICATE -> selectedShare();
-                case DELAY -> latency();
-                case REORDER, CORRUPT -> share();
+                case LOSS, DUPLICATE -> selectorOrRateForm();
+                case DELAY -> latencyForm();
+                case REORDER, CORRUPT -> rateForm();
             };
             return new FaultKind<>(word, MessageFault.class, form, this::generate);
         }
 
-        private Form<MessageFault> share() {
+        private Form<MessageFault> rateForm() {
             return Form.of(
                     (rate, links, time) -> new MessageFault(this, links, Optional.empty(), rate, Duration.ZERO, time),
                     FormKey.required("rate", KeyType.SHARE, "use rate: 1%").from(MessageFault::rate),
@@ -87,7 +88,7 @@ public record MessageFault(
         }
 
         /** With a selector, the rate is optional. */
-        private Form<MessageFault> selectedShare() {
+        private Form<MessageFault> selectorOrRateForm() {
             Form<MessageFault> form = Form.of(
                     (selector, rate, links, time) ->
                             new MessageFault(this, links, selector, rate.orElse(1.0), Duration.ZERO, time),
@@ -102,7 +103,7 @@ public record MessageFault(
             });
         }
 
-        private Form<MessageFault> latency() {
+        private Form<MessageFault> latencyForm() {
             Form<MessageFault> form = Form.of(
                     (selector, delay, links, time) -> new MessageFault(this, links, selector, 1, delay, time),
                     SELECTOR,
@@ -138,27 +139,30 @@ public record MessageFault(
             return Optional.of(new MessageFault(this, links, Optional.empty(), rate, delay, duration));
         }
 
-        /**
-         * A fault on the next few messages gets the longest possible time to match them. A stream session has its own TCP
-         * connection, which neither loses nor repeats a message without ending the session.
-         */
         private Optional<MessageFault> generateSelected(FaultDraw faultDraw) {
-            return faultDraw
-                    .verb(verb -> this == DELAY || (!verb.isStreaming() && (this == LOSS || verb.isIdempotent())))
-                    .map(verb -> {
-                        List<NodeId> singleNode = List.of(faultDraw.node());
-                        List<NodeId> endpoints = faultDraw.nextBoolean() ? singleNode : List.of();
-                        var links = faultDraw.nextBoolean()
-                                ? Links.fromTo(endpoints, List.of())
-                                : Links.fromTo(List.of(), endpoints);
-                        boolean isCounted = faultDraw.nextBoolean();
-                        var delay = delay(faultDraw, SELECTED_DELAY_MILLIS_MAX);
-                        Optional<Integer> next =
-                                isCounted ? Optional.of((int) faultDraw.between(1, NEXT_MAX)) : Optional.empty();
-                        var duration = isCounted ? faultDraw.maxDuration() : faultDraw.duration();
-                        return new MessageFault(
-                                this, links, Optional.of(new MessageSelector(verb, next)), 1, delay, duration);
-                    });
+            return faultDraw.verb(this::canTarget).map(verb -> generateFor(verb, faultDraw));
+        }
+
+        /** A stream session has its own TCP connection, which neither loses nor repeats a message without ending the session. */
+        private boolean canTarget(Verb verb) {
+            if (verb.isStreaming()) {
+                return this == DELAY;
+            }
+            return this == DELAY || this == LOSS || verb.isIdempotent();
+        }
+
+        /** A fault on the next few messages gets the longest possible time to match them. */
+        private MessageFault generateFor(Verb verb, FaultDraw faultDraw) {
+            List<NodeId> singleNode = List.of(faultDraw.node());
+            List<NodeId> endpoints = faultDraw.nextBoolean() ? singleNode : List.of();
+            var links =
+                    faultDraw.nextBoolean() ? Links.fromTo(endpoints, List.of()) : Links.fromTo(List.of(), endpoints);
+
+            boolean isCounted = faultDraw.nextBoolean();
+            var delay = delay(faultDraw, SELECTED_DELAY_MILLIS_MAX);
+            Optional<Integer> next = isCounted ? Optional.of((int) faultDraw.between(1, NEXT_MAX)) : Optional.empty();
+            var duration = isCounted ? faultDraw.maxDuration() : faultDraw.duration();
+            return new MessageFault(this, links, Optional.of(new MessageSelector(verb, next)), 1, delay, duration);
         }
 
         /** Returns a fault on all messages of a type, or on a large share of them. */
@@ -170,7 +174,7 @@ public record MessageFault(
             // Most of the delayed messages arrive while the fault, and so the workload, still lasts.
             double longest = Math.min(
                     DELAY_MILLIS_MAX,
-                    LASTING_DELAY_MILLIS_MIN + faultDraw.time().toMillis() / 6.0);
+                    LASTING_DELAY_MILLIS_MIN + faultDraw.time().toMillis() / LASTING_DELAY_DIVISOR);
             var delay =
                     Duration.ofMillis(this == DELAY ? (long) faultDraw.between(LASTING_DELAY_MILLIS_MIN, longest) : 0);
             return new MessageFault(
@@ -208,24 +212,20 @@ public record MessageFault(
 
     @Override
     public List<Fault> shrinkCandidates() {
-        return Stream.concat(
-                        selector.stream()
-                                .flatMap(MessageSelector::narrower)
-                                .map(fewer -> new MessageFault(kind, links, Optional.of(fewer), rate, delay, duration)),
-                        FaultShrinker.of(
-                                links,
-                                duration,
-                                (fewer, time) -> new MessageFault(kind, fewer, selector, rate, delay, time))
-                                .stream())
-                .toList();
+        Stream<Fault> onFewerMessages = selector.stream()
+                .flatMap(MessageSelector::narrower)
+                .map(fewer -> new MessageFault(kind, links, Optional.of(fewer), rate, delay, duration));
+        var shorterOrOnFewerLinks = FaultShrinker.of(
+                links, duration, (fewer, time) -> new MessageFault(kind, fewer, selector, rate, delay, time));
+        return Stream.concat(onFewerMessages, shorterOrOnFewerLinks.stream()).toList();
     }
 
-    /** A fault with a selector affects client requests only once it matches a message. The selector records that. */
     @Override
     public Fault lasting(Duration time) {
         return new MessageFault(kind, links, selector, rate, delay, Optional.of(time));
     }
 
+    /** A fault with a selector affects client requests only once it matches a message. The selector records that. */
     @Override
     public Impact impact() {
         if (selector.isEmpty()) {
@@ -274,15 +274,16 @@ public record MessageFault(
             return;
         }
         var network = context.ring().network();
-        var affected = linkSet();
-        var late = Verdict.deliverAfter(delay);
+        var affectedLinks = linkSet();
+        var delayVerdict = Verdict.deliverAfter(delay);
         var rule = switch (kind) {
-            case LOSS -> network.impair(affected, rate, 0, 0);
+            case LOSS -> network.impair(affectedLinks, rate, 0, 0);
             case DELAY ->
-                network.install((from, to, channel, message) -> affected.contains(from, to) ? late : Verdict.PASS);
-            case DUPLICATE -> network.impair(affected, 0, rate, 0);
-            case REORDER -> network.impair(affected, 0, 0, rate);
-            case CORRUPT -> network.corrupt(affected, rate);
+                network.install(
+                        (from, to, channel, message) -> affectedLinks.contains(from, to) ? delayVerdict : Verdict.PASS);
+            case DUPLICATE -> network.impair(affectedLinks, 0, rate, 0);
+            case REORDER -> network.impair(affectedLinks, 0, 0, rate);
+            case CORRUPT -> network.corrupt(affectedLinks, rate);
         };
         context.recordStart(this, detail(), duration, rule::uninstall);
     }

@@ -58,9 +58,10 @@ public record MessageSelector(Verb verb, Optional<Integer> next) {
     }
 
     private boolean affects(TableTraffic traffic) {
-        return (traffic.reads().peak() > 0 && (affectsDeclared(Verb.READ) || affectsDeclared(Verb.READ_RSP)))
-                || (traffic.writes().peak() > 0
-                        && (affectsDeclared(Verb.MUTATION) || affectsDeclared(Verb.MUTATION_RSP)));
+        boolean affectsReads = affectsDeclared(Verb.READ) || affectsDeclared(Verb.READ_RSP);
+        boolean affectsWrites = affectsDeclared(Verb.MUTATION) || affectsDeclared(Verb.MUTATION_RSP);
+        return (affectsReads && traffic.reads().peak() > 0)
+                || (affectsWrites && traffic.writes().peak() > 0);
     }
 
     Optional<Fault.Need> need() {
@@ -77,7 +78,7 @@ public record MessageSelector(Verb verb, Optional<Integer> next) {
         var installed = context.ring().network().filter(filter);
         context.recordStart(fault, fault.detail(), fault.duration().map(fault.delay()::plus), () -> {
             installed.uninstall();
-            if (filter.matched == 0
+            if (filter.matchCount == 0
                     && context.ring().design().tables().stream().noneMatch(table -> affects(table.traffic()))) {
                 context.recordInstant(fault, fault.detail() + " matched no message", Fault.Injection.NO_MATCH);
             }
@@ -95,22 +96,23 @@ public record MessageSelector(Verb verb, Optional<Integer> next) {
         private final MessageFault fault;
         private final InjectionContext context;
         private final LinkSet links;
-        private final Optional<Duration> until;
-        private long matched;
+        private final Optional<Duration> endTime;
+        private long matchCount;
 
         private Filter(MessageFault fault, InjectionContext context) {
             this.fault = fault;
             this.context = context;
             this.links = fault.linkSet();
-            this.until = fault.duration().map(context.ring().now()::plus);
+            this.endTime = fault.duration().map(context.ring().now()::plus);
         }
 
         @Override
         public List<Duration> deliveries(NodeId from, NodeId to, WireMessage message) {
-            if (!verb.matches(message) || !links.contains(from, to) || isUsedUp() || isOver() || isSpared()) {
+            boolean isSelected = verb.matches(message) && links.contains(from, to);
+            if (!isSelected || hasEnded() || drawsPass()) {
                 return PASS;
             }
-            matched++;
+            matchCount++;
             context.recordMatch(fault);
             if (isUsedUp()) {
                 context.ring().simulation().events().schedule(fault.delay().toNanos(), this::end);
@@ -132,14 +134,15 @@ public record MessageSelector(Verb verb, Optional<Integer> next) {
         }
 
         private boolean isUsedUp() {
-            return next.isPresent() && matched >= next.get();
+            return next.isPresent() && matchCount >= next.get();
         }
 
-        private boolean isOver() {
-            return until.isPresent() && context.ring().now().compareTo(until.get()) >= 0;
+        private boolean hasEnded() {
+            return isUsedUp() || (endTime.isPresent() && context.ring().now().compareTo(endTime.get()) >= 0);
         }
 
-        private boolean isSpared() {
+        /** Decides at random, according to the fault's rate, whether a selected message passes unaffected. */
+        private boolean drawsPass() {
             return fault.rate() < 1 && !context.random().withProbability(fault.rate());
         }
 

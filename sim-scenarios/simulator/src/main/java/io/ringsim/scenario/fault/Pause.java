@@ -3,6 +3,7 @@ package io.ringsim.scenario.fault;
 import static io.ringsim.scenario.fault.FaultKeys.FOR;
 import static io.ringsim.scenario.fault.FaultKeys.NODE;
 
+import io.ringsim.process.RunningNode;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Injection;
 import io.ringsim.scenario.Fault;
@@ -52,25 +53,26 @@ public record Pause(NodeId node, Optional<Duration> duration) implements NodeFau
 
     @Override
     public void inject(InjectionContext context) {
-        context.find(this, node).ifPresent(paused -> {
-            if (paused.isRunning() && !paused.isPaused()) {
-                int starts = paused.starts();
-                paused.pause();
-                Runnable resume = () -> {
-                    // If the node has restarted since, any current pause belongs to another fault.
-                    if (paused.starts() == starts) {
-                        paused.resume();
-                    }
-                };
-                paused.sharingProcess()
-                        .forEach(member -> context.recordStart(
-                                new Pause(member.id(), duration), member.toString(), duration, resume));
-            } else {
-                context.recordInstant(
-                        this,
-                        node + (paused.isPaused() ? " was already paused" : " was not running"),
-                        Injection.NO_TARGET);
+        context.find(this, node).ifPresent(target -> pause(target, context));
+    }
+
+    private void pause(RunningNode target, InjectionContext context) {
+        if (!target.isRunning() || target.isPaused()) {
+            var reason = target.isPaused() ? " was already paused" : " was not running";
+            context.recordInstant(this, node + reason, Injection.NO_TARGET);
+            return;
+        }
+
+        int starts = target.starts();
+        target.pause();
+        Runnable resume = () -> {
+            // If the node has restarted since, any current pause belongs to another fault.
+            if (target.starts() == starts) {
+                target.resume();
             }
-        });
+        };
+        for (var member : target.sharingProcess()) {
+            context.recordStart(new Pause(member.id(), duration), member.toString(), duration, resume);
+        }
     }
 }

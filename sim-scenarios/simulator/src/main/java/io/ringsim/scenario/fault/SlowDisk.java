@@ -21,32 +21,33 @@ import java.util.Optional;
 /** Limits the read and write rates of the node's disk. */
 public record SlowDisk(NodeId node, Rate read, Rate write, Optional<Duration> duration) implements NodeFault {
     static final String NAME = "slow-disk";
-    private static final String FACTOR = "{ \"type\": \"number\", \"exclusiveMinimum\": 1 }";
-    private static final String WAYS = """
+    private static final String FACTOR_SCHEMA = "{ \"type\": \"number\", \"exclusiveMinimum\": 1 }";
+    private static final String ONE_SPEED_RULE = """
         { "oneOf": [
           { "required": [ "factor" ] }, { "required": [ "rate" ] },
           { "anyOf": [ { "required": [ "read" ] }, { "required": [ "write" ] } ] } ] }\
         """;
     static final FaultKind<SlowDisk> KIND = new FaultKind<>(
-            NAME, SlowDisk.class, form().where(WAYS).checking(SlowDisk::requireOneSpeed), SlowDisk::generate);
-    private static final double FACTOR_MIN = 10;
-    private static final double FACTOR_MAX = 10_000;
+            NAME, SlowDisk.class, form().where(ONE_SPEED_RULE).checking(SlowDisk::requireOneSpeed), SlowDisk::generate);
+    private static final double RANDOM_FACTOR_MIN = 10;
+    private static final double RANDOM_FACTOR_MAX = 10_000;
+    private static final double FACTOR_MAX = 1e9;
     private static final String REMEDY = "use factor: 10, or rate: 5MiB/s, or read: and write:";
 
     private static Form<SlowDisk> form() {
         var form = new Form.Builder<SlowDisk>();
         var node = form.add(NODE.from(SlowDisk::node));
         var factor = form.addShorthand(
-                FormKey.optional("factor", KeyType.of(FACTOR, SlowDisk::factor, String::valueOf), 1.0));
+                FormKey.optional("factor", KeyType.of(FACTOR_SCHEMA, SlowDisk::parseFactor, String::valueOf), 1.0));
         var rate = form.addShorthand(FormKey.optional("rate", KeyType.DISK_RATE));
         var read = form.add(FormKey.optional("read", KeyType.DISK_RATE).from(disk -> Optional.of(disk.read)));
         var write = form.add(FormKey.optional("write", KeyType.DISK_RATE).from(disk -> Optional.of(disk.write)));
         var duration = form.add(FOR.from(SlowDisk::duration));
         return form.build((keys, symbols) -> {
-            double times = factor.get(keys, symbols);
-            var both = rate.get(keys, symbols);
-            var reads = read.get(keys, symbols).or(() -> both);
-            var writes = write.get(keys, symbols).or(() -> both);
+            double slowdownFactor = factor.get(keys, symbols);
+            var commonRate = rate.get(keys, symbols);
+            var reads = read.get(keys, symbols).or(() -> commonRate);
+            var writes = write.get(keys, symbols).or(() -> commonRate);
             var time = duration.get(keys, symbols);
             return node.read(keys, symbols).map(target -> {
                 var normal = symbols.model()
@@ -54,30 +55,30 @@ public record SlowDisk(NodeId node, Rate read, Rate write, Optional<Duration> du
                         .disk();
                 return new SlowDisk(
                         target,
-                        reads.orElse(divided(normal.read(), times)),
-                        writes.orElse(divided(normal.write(), times)),
+                        reads.orElse(divide(normal.read(), slowdownFactor)),
+                        writes.orElse(divide(normal.write(), slowdownFactor)),
                         time);
             });
         });
     }
 
     private static void requireOneSpeed(Keys step) {
-        var ways = step.present(List.of("factor", "rate", "read", "write"));
-        if (ways.isEmpty()) {
+        var speedKeys = step.present(List.of("factor", "rate", "read", "write"));
+        if (speedKeys.isEmpty()) {
             step.error("the step does not specify the disk's speed", REMEDY);
-        } else if (ways.size() > 1 && !ways.equals(List.of("read", "write"))) {
-            step.error(String.join(" and ", ways) + " are mutually exclusive", REMEDY);
+        } else if (speedKeys.size() > 1 && !speedKeys.equals(List.of("read", "write"))) {
+            step.error(String.join(" and ", speedKeys) + " are mutually exclusive", REMEDY);
         }
     }
 
-    private static Rate divided(Rate normal, double factor) {
+    private static Rate divide(Rate normal, double factor) {
         return new Rate(Math.max(1, Math.round(normal.bytesPerSecond() / factor)));
     }
 
-    private static double factor(String text) {
+    private static double parseFactor(String text) {
         try {
             double factor = Double.parseDouble(text);
-            if (factor > 1 && factor <= 1e9) {
+            if (factor > 1 && factor <= FACTOR_MAX) {
                 return factor;
             }
         } catch (NumberFormatException notANumber) {
@@ -89,11 +90,11 @@ public record SlowDisk(NodeId node, Rate read, Rate write, Optional<Duration> du
     }
 
     static Optional<SlowDisk> generate(FaultDraw faultDraw) {
-        double factor = faultDraw.between(FACTOR_MIN, FACTOR_MAX);
+        double factor = faultDraw.between(RANDOM_FACTOR_MIN, RANDOM_FACTOR_MAX);
         var node = faultDraw.node();
         var normal = faultDraw.disk(node);
         return Optional.of(new SlowDisk(
-                node, divided(normal.read(), factor), divided(normal.write(), factor), faultDraw.duration()));
+                node, divide(normal.read(), factor), divide(normal.write(), factor), faultDraw.duration()));
     }
 
     @Override

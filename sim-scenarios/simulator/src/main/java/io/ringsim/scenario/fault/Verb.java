@@ -204,13 +204,10 @@ public enum Verb {
 
     /** Returns whether a client request can wait for a message of this type, also while a node catches up with the log. */
     boolean servesRequests() {
-        return use == Use.REQUESTS
-                || use == Use.SCANS
-                || use == Use.BATCHES
-                || use == Use.ADDS
-                || this == METADATA_FETCH
-                || this == METADATA_FETCHED
-                || this == METADATA_COMMIT;
+        return switch (use) {
+            case REQUESTS, SCANS, BATCHES, ADDS -> true;
+            default -> this == METADATA_FETCH || this == METADATA_FETCHED || this == METADATA_COMMIT;
+        };
     }
 
     /** Returns whether a late message can compete with other requests than its own. */
@@ -230,39 +227,39 @@ public enum Verb {
 
     /** Returns the verbs that random faults may target, which are those of the protocols that the scenario uses. */
     static List<Verb> randomTargets(Scenario scenario) {
-        var steps = OperatorAction.kindsOf(scenario.timeline());
-        boolean streams = steps.stream()
+        var operations = OperatorAction.kindsOf(scenario.timeline());
+        boolean streams = operations.stream()
                 .anyMatch(kind -> kind.has(OperationKind.Effect.STREAMS_GAINED_RANGES)
                         || kind == OperationKind.REBUILD
                         || kind == OperationKind.REPAIR);
-        boolean changesSchema = steps.contains(OperationKind.ALTER)
+        boolean changesSchema = operations.contains(OperationKind.ALTER)
                 || CqlStep.of(scenario.timeline()).stream()
                         .anyMatch(statement ->
                                 statement.kind() == CqlStep.Kind.CREATE || statement.kind() == CqlStep.Kind.ALTER);
         // A change that does not sleep before it streams waits for the replies of the log and of its barriers.
         boolean awaitsReplies = scenario.model().tuning().operations().topologyProtocol() == TopologyProtocol.LOG;
-        boolean isOld = scenario.profile() == Profile.V0_6;
+        boolean isVersion06 = scenario.profile() == Profile.V0_6;
         return Stream.of(values())
                 .filter(verb -> switch (verb.use) {
                     case REQUESTS -> !scenario.workloads().isEmpty();
-                    case SCANS -> has(scenario, mix -> mix.scans() > 0);
-                    case BATCHES -> has(scenario, mix -> mix.batches() > 0);
-                    case ADDS -> has(scenario, mix -> mix.adds() > 0);
-                    case REMOVALS -> steps.contains(OperationKind.REMOVE);
+                    case SCANS -> hasRequests(scenario, mix -> mix.scans() > 0);
+                    case BATCHES -> hasRequests(scenario, mix -> mix.batches() > 0);
+                    case ADDS -> hasRequests(scenario, mix -> mix.adds() > 0);
+                    case REMOVALS -> operations.contains(OperationKind.REMOVE);
                     case GOSSIP -> scenario.membership() == MembershipKind.GOSSIP;
                     case CLUSTER -> scenario.membership() == MembershipKind.CLUSTER;
                     case METADATA -> changesSchema || (streams && awaitsReplies);
-                    case REPAIRS -> steps.contains(OperationKind.REPAIR);
-                    case DEPARTURES -> steps.contains(OperationKind.DECOMMISSION);
-                    case TOKENS -> isOld && steps.contains(OperationKind.BOOTSTRAP);
+                    case REPAIRS -> operations.contains(OperationKind.REPAIR);
+                    case DEPARTURES -> operations.contains(OperationKind.DECOMMISSION);
+                    case TOKENS -> isVersion06 && operations.contains(OperationKind.BOOTSTRAP);
                     case TRACING -> false;
-                    case STREAMING -> streams && !isOld;
-                    case STREAMING_0_6 -> streams && isOld;
+                    case STREAMING -> streams && !isVersion06;
+                    case STREAMING_0_6 -> streams && isVersion06;
                 })
                 .toList();
     }
 
-    private static boolean has(Scenario scenario, Predicate<Workload.Mix> requests) {
+    private static boolean hasRequests(Scenario scenario, Predicate<Workload.Mix> requests) {
         return scenario.workloads().stream().map(Workload::mix).anyMatch(requests);
     }
 }

@@ -65,9 +65,9 @@ public final class ConfigurationGenerator {
             .flatMap(keys -> keys)
             .toList();
 
-    private static final double SECOND_DATACENTER = 0.25;
-    private static final double DENSE_SECOND_DATACENTER = 0.1;
-    private static final double SHORT_GC_GRACE = 0.12;
+    private static final double SECOND_DATACENTER_PROBABILITY = 0.25;
+    private static final double DENSE_SECOND_DATACENTER_PROBABILITY = 0.1;
+    private static final double SHORT_GC_GRACE_PROBABILITY = 0.12;
 
     /** The operations during which a replica is down. */
     private static final List<OperationKind> OUTAGES =
@@ -77,13 +77,22 @@ public final class ConfigurationGenerator {
     private static final List<String> HARMLESS_TO_WRITES = List.of("corrupt-message", "duplicate");
 
     /** The settings whose first samples make nodes compact within seconds, and make a stream last longer than that. */
-    private static final List<Setting<?>> PURGING = List.of(
+    private static final List<Setting<?>> PURGE_SETTINGS = List.of(
             SettingTable.MEMTABLE,
             SettingTable.MIN_THRESHOLD,
             SettingTable.STREAM_THROUGHPUT,
             SettingTable.STREAM_ENTIRE_SSTABLES);
 
-    private static final int FACTOR_MAX = 3;
+    private static final double SIMPLE_STRATEGY_PROBABILITY = 0.25;
+    private static final double KEPT_REQUEST_KIND_PROBABILITY = 0.7;
+    private static final List<String> RACK_NAMES = List.of("rack1", "rack2", "rack3");
+    private static final List<Integer> TOKEN_COUNTS = List.of(1, 2, 4);
+
+    /** The replication factors. In this list and the following ones, a value is repeated to raise its weight. */
+    private static final List<Integer> FACTORS = List.of(1, 2, 2, 3, 3, 3, 3);
+
+    /** Half a commit log segment must hold the batchlog entry of the largest batch. */
+    private static final int MIN_VALUES_PER_SEGMENT = 64;
 
     /** The probabilities with which a setting leaves its default. A seed uses one of them for all settings. */
     private static final List<Double> TUNED_SHARES = List.of(0.0, 0.3, 0.5, 0.5, 0.7, 0.7, 0.9);
@@ -92,15 +101,17 @@ public final class ConfigurationGenerator {
     private static final List<Integer> SKEW_SECONDS = List.of(0, 2, 2, 2);
 
     /** The levels of writes and reads. Each pair has a common replica, so that every read is checked. */
-    private static final List<List<ConsistencyLevel>> LEVELS = List.of(
-            List.of(QUORUM, QUORUM),
-            List.of(QUORUM, QUORUM),
-            List.of(QUORUM, QUORUM),
-            List.of(ALL, ONE),
-            List.of(ONE, ALL));
+    private static final List<Levels> LEVELS = List.of(
+            new Levels(QUORUM, QUORUM),
+            new Levels(QUORUM, QUORUM),
+            new Levels(QUORUM, QUORUM),
+            new Levels(ALL, ONE),
+            new Levels(ONE, ALL));
 
-    private static final List<List<ConsistencyLevel>> LOCAL_LEVELS =
-            List.of(List.of(QUORUM, QUORUM), List.of(LOCAL_QUORUM, LOCAL_QUORUM), List.of(EACH_QUORUM, LOCAL_QUORUM));
+    private static final List<Levels> LOCAL_LEVELS = List.of(
+            new Levels(QUORUM, QUORUM), new Levels(LOCAL_QUORUM, LOCAL_QUORUM), new Levels(EACH_QUORUM, LOCAL_QUORUM));
+
+    private record Levels(ConsistencyLevel write, ConsistencyLevel read) {}
 
     private ConfigurationGenerator() {}
 
@@ -109,32 +120,27 @@ public final class ConfigurationGenerator {
         var random = Randomness.of(seed).fork("drawn configuration");
         double tunedShare = random.fork("tuned share").pick(TUNED_SHARES);
         var scenario = written.withProfileFor(seed).withDrawn(List.of()).withDense(0);
-        // In a Cassandra profile, an operation sleeps for the ring delay, so a short run would end before any data
-        // moves.
+
+        // In a Cassandra profile, an operation sleeps for the ring delay, which outlasts a dense run.
         boolean isDense =
                 scenario.profile() == Profile.RINGSIM && random.fork("dense").withProbability(written.dense());
         scenario = isDense ? DenseSeeds.compress(scenario, random.fork("compression")) : scenario;
+
         for (var key : written.drawn()) {
             var keyRandom = random.fork(key);
             scenario = switch (key) {
                 case DATACENTERS -> withSize(scenario, isDense, keyRandom);
                 case RACKS -> withRacks(scenario, keyRandom);
-                case NUM_TOKENS -> withNumTokens(scenario, keyRandom.pick(List.of(1, 2, 4)));
+                case NUM_TOKENS -> withNumTokens(scenario, keyRandom.pick(TOKEN_COUNTS));
                 case TOKEN_ALLOCATOR -> withAllocator(scenario, keyRandom);
                 case REPLICATION -> withReplication(scenario, keyRandom);
                 case CONSISTENCY -> withLevels(scenario, keyRandom);
                 case REQUESTS ->
                     withWorkloads(scenario, workload -> workload.withMix(subset(workload.mix(), keyRandom)));
-                case CLOCK_SKEW ->
-                    withWorkloads(
-                            scenario,
-                            workload -> workload.withClockSkew(Duration.ofSeconds(keyRandom.pick(SKEW_SECONDS))));
-                case SCHEDULING ->
-                    keyRandom.nextBoolean()
-                            ? scenario.withModel(scenario.model().withScheduling(SchedulingPolicy.PRIORITIES))
-                            : scenario;
+                case CLOCK_SKEW -> withClockSkew(scenario, keyRandom);
+                case SCHEDULING -> withScheduling(scenario, keyRandom);
                 case GC_GRACE ->
-                    keyRandom.withProbability(SHORT_GC_GRACE)
+                    keyRandom.withProbability(SHORT_GC_GRACE_PROBABILITY)
                             ? withShortGcGrace(scenario, written.drawn(), keyRandom)
                             : scenario;
                 default ->
@@ -144,9 +150,20 @@ public final class ConfigurationGenerator {
         return scenario;
     }
 
+    private static Scenario withClockSkew(Scenario scenario, Randomness random) {
+        return withWorkloads(
+                scenario, workload -> workload.withClockSkew(Duration.ofSeconds(random.pick(SKEW_SECONDS))));
+    }
+
+    private static Scenario withScheduling(Scenario scenario, Randomness random) {
+        return random.nextBoolean()
+                ? scenario.withModel(scenario.model().withScheduling(SchedulingPolicy.PRIORITIES))
+                : scenario;
+    }
+
     private static Scenario withSize(Scenario scenario, boolean isDense, Randomness random) {
         var sized = isDense ? DenseSeeds.shrinkRing(scenario, random) : scenario;
-        double probability = isDense ? DENSE_SECOND_DATACENTER : SECOND_DATACENTER;
+        double probability = isDense ? DENSE_SECOND_DATACENTER_PROBABILITY : SECOND_DATACENTER_PROBABILITY;
         return random.withProbability(probability) ? withSecondDatacenter(sized, random) : sized;
     }
 
@@ -162,27 +179,30 @@ public final class ConfigurationGenerator {
         if (!scenario.timeline().isEmpty() || hasFixedSkew || !survivesSlowStreams) {
             return scenario;
         }
-        var purging = withWorkloads(scenario, workload -> workload.withClockSkew(Duration.ZERO))
+
+        var purgingScenario = withWorkloads(scenario, workload -> workload.withClockSkew(Duration.ZERO))
                 .withModel(scenario.model().withGcGrace(Duration.ofSeconds(1 + random.nextInt(2))))
                 .withRandomSteps(
-                        scenario.operations()
-                                .flatMap(operations -> operations.only(name -> OperationKind.named(name)
-                                        .filter(OUTAGES::contains)
-                                        .isEmpty())),
+                        scenario.operations().flatMap(operations -> operations.only(name -> !isOutage(name))),
                         scenario.faults().flatMap(faults -> faults.only(HARMLESS_TO_WRITES::contains)));
-        for (var setting : PURGING) {
+        for (var setting : PURGE_SETTINGS) {
             if (drawn.contains(setting.name())) {
-                purging = withSetting(purging, setting.name(), samples -> samples.get(0));
+                purgingScenario = withSetting(purgingScenario, setting.name(), samples -> samples.get(0));
             }
         }
-        return purging;
+        return purgingScenario;
+    }
+
+    private static boolean isOutage(String operation) {
+        return OperationKind.named(operation).filter(OUTAGES::contains).isPresent();
     }
 
     private static Scenario withSecondDatacenter(Scenario scenario, Randomness random) {
         var first = scenario.ring().datacenters().get(0);
         var name = first.name().equals("dc2") ? "dc1" : "dc2";
+        int hostCount = 2 + random.nextInt(2);
         var nodes = IntStream.rangeClosed(
-                        1, (2 + random.nextInt(2)) * scenario.ring().hosting().nodesPerHost())
+                        1, hostCount * scenario.ring().hosting().nodesPerHost())
                 .mapToObj(i -> new RingSpec.Node(
                         new NodeId("n" + (first.nodes().size() + i)),
                         new Location(name, first.racks().get(0)),
@@ -199,7 +219,7 @@ public final class ConfigurationGenerator {
     }
 
     private static List<String> racks(Randomness random) {
-        return List.of("rack1", "rack2", "rack3").subList(0, 1 + random.nextInt(FACTOR_MAX));
+        return RACK_NAMES.subList(0, 1 + random.nextInt(RACK_NAMES.size()));
     }
 
     private static Scenario withNumTokens(Scenario scenario, int count) {
@@ -247,7 +267,7 @@ public final class ConfigurationGenerator {
 
     private static KeyspaceSpec.Replication replication(RingSpec ring, Randomness random) {
         var options = new TreeMap<String, String>();
-        if (random.withProbability(0.25)) {
+        if (random.withProbability(SIMPLE_STRATEGY_PROBABILITY)) {
             options.put("replication_factor", factor(ring.nodes().size(), random));
             return new KeyspaceSpec.Replication("SimpleStrategy", options);
         }
@@ -258,18 +278,17 @@ public final class ConfigurationGenerator {
     }
 
     private static String factor(int nodes, Randomness random) {
-        return Integer.toString(
-                Math.min(nodes, random.pick(List.of(1, 2, 2, FACTOR_MAX, FACTOR_MAX, FACTOR_MAX, FACTOR_MAX))));
+        return Integer.toString(Math.min(nodes, random.pick(FACTORS)));
     }
 
     private static Scenario withLevels(Scenario scenario, Randomness random) {
         boolean hasLocalReplicas = scenario.keyspaces().stream()
                 .allMatch(keyspace -> scenario.ring().datacenters().stream()
                         .allMatch(datacenter -> keyspace.replication().options().containsKey(datacenter.name())));
+        var choices = hasLocalReplicas && scenario.ring().datacenters().size() > 1 ? LOCAL_LEVELS : LEVELS;
         return withWorkloads(scenario, workload -> {
-            var levels = random.pick(
-                    hasLocalReplicas && scenario.ring().datacenters().size() > 1 ? LOCAL_LEVELS : LEVELS);
-            return workload.withConsistency(levels.get(0), levels.get(1));
+            var levels = random.pick(choices);
+            return workload.withConsistency(levels.write(), levels.read());
         });
     }
 
@@ -279,15 +298,15 @@ public final class ConfigurationGenerator {
 
     /** Keeps the plain writes and reads, and most of the other kinds of request. */
     private static Workload.Mix subset(Workload.Mix mix, Randomness random) {
-        DoubleUnaryOperator maybe = share -> random.withProbability(0.7) ? share : 0;
+        DoubleUnaryOperator keepOrDrop = share -> random.withProbability(KEPT_REQUEST_KIND_PROBABILITY) ? share : 0;
         return new Workload.Mix(
                 mix.writes(),
-                maybe.applyAsDouble(mix.deletes()),
-                maybe.applyAsDouble(mix.batches()),
-                maybe.applyAsDouble(mix.scans()),
-                maybe.applyAsDouble(mix.adds()),
-                maybe.applyAsDouble(mix.queues()),
-                maybe.applyAsDouble(mix.statements()));
+                keepOrDrop.applyAsDouble(mix.deletes()),
+                keepOrDrop.applyAsDouble(mix.batches()),
+                keepOrDrop.applyAsDouble(mix.scans()),
+                keepOrDrop.applyAsDouble(mix.adds()),
+                keepOrDrop.applyAsDouble(mix.queues()),
+                keepOrDrop.applyAsDouble(mix.statements()));
     }
 
     private static Scenario withSetting(Scenario scenario, String key, Function<List<String>, String> choice) {
@@ -298,14 +317,17 @@ public final class ConfigurationGenerator {
         try {
             var tuning = setting.read(
                     choice.apply(setting.samples()), scenario.model().tuning(), scenario.profile());
-            // Half a segment must hold the batchlog entry of the largest batch.
-            boolean fits = !setting.equals(SettingTable.COMMITLOG_SEGMENT)
-                    || scenario.workloads().stream()
-                            .allMatch(workload -> (long) Integer.highestOneBit(workload.valueBytes()) << 6
-                                    <= SettingTable.COMMITLOG_SEGMENT.get(tuning));
-            return fits ? scenario.withModel(scenario.model().withTuning(tuning)) : scenario;
+            boolean isUsable = !setting.equals(SettingTable.COMMITLOG_SEGMENT)
+                    || batchesFit(scenario, SettingTable.COMMITLOG_SEGMENT.get(tuning));
+            return isUsable ? scenario.withModel(scenario.model().withTuning(tuning)) : scenario;
         } catch (Setting.NoEffect absent) {
             return scenario; // the profile lacks the feature
         }
+    }
+
+    private static boolean batchesFit(Scenario scenario, long segmentBytes) {
+        return scenario.workloads().stream()
+                .allMatch(workload ->
+                        (long) Integer.highestOneBit(workload.valueBytes()) * MIN_VALUES_PER_SEGMENT <= segmentBytes);
     }
 }

@@ -24,13 +24,13 @@ final class DenseSeeds {
     private static final int TIME_DIVISOR = 9;
 
     /** The share of the seeds whose faults can outlast the timeouts of the metadata log and of the failure detector. */
-    private static final double LONG_FAULTS = 0.3;
+    private static final double LONG_FAULT_PROBABILITY = 0.3;
 
     private static final int LONG_FAULT_DIVISOR = 3;
     private static final int RATE_FACTOR = 4;
     private static final int KEYS_MAX = 6;
     private static final int ROWS_MAX = 8;
-    private static final double ONE_NODE_LESS = 0.3;
+    private static final double SMALLER_RING_PROBABILITY = 0.3;
 
     /** The smallest ring whose metadata log survives the death of a node. */
     private static final int NODES_MIN = 3;
@@ -39,7 +39,7 @@ final class DenseSeeds {
 
     /** Returns the scenario with a ninth of its times, four times its request rates, and few keys and rows. */
     static Scenario compress(Scenario scenario, Randomness random) {
-        int faultDivisor = random.withProbability(LONG_FAULTS) ? LONG_FAULT_DIVISOR : TIME_DIVISOR;
+        int faultDivisor = random.withProbability(LONG_FAULT_PROBABILITY) ? LONG_FAULT_DIVISOR : TIME_DIVISOR;
         return scenario.withDescription(("A dense seed. " + scenario.description()).strip())
                 .withWorkloads(
                         scenario.workloads().stream().map(DenseSeeds::compress).toList())
@@ -54,7 +54,8 @@ final class DenseSeeds {
     static Scenario shrinkRing(Scenario scenario, Randomness random) {
         var datacenter = scenario.ring().datacenters().get(0);
         int fewer = datacenter.nodes().size() - scenario.ring().hosting().nodesPerHost();
-        if (fewer < NODES_MIN * scenario.ring().hosting().nodesPerHost() || !random.withProbability(ONE_NODE_LESS)) {
+        if (fewer < NODES_MIN * scenario.ring().hosting().nodesPerHost()
+                || !random.withProbability(SMALLER_RING_PROBABILITY)) {
             return scenario;
         }
         var smaller = new RingSpec.Datacenter(

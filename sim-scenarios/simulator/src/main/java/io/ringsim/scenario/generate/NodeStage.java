@@ -44,7 +44,7 @@ public enum NodeStage {
     record Visit(NodeId node, NodeStage stage, Duration at) {}
 
     /** The time in which a small ring usually streams its ranges. */
-    private static final Duration STREAMING = Duration.ofMillis(600);
+    private static final Duration STREAMING_TIME = Duration.ofMillis(600);
 
     /** Returns the present state of a node. */
     public static NodeStage of(RunningNode node, boolean isInitialMember) {
@@ -80,10 +80,10 @@ public enum NodeStage {
                 var duration = action.request(Collections.emptyMap())
                         .map(request -> request.fixedDelay(settings))
                         .orElse(Duration.ZERO)
-                        .plus(STREAMING);
-                pathOf(action)
-                        .forEach(stage -> visits.add(
-                                new Visit(action.node(), stage, start.time().plus(stage.delay(duration, random)))));
+                        .plus(STREAMING_TIME);
+                for (var stage : pathOf(action)) {
+                    visits.add(new Visit(action.node(), stage, start.time().plus(stage.delay(duration, random))));
+                }
             }
         }
         return visits.isEmpty() ? Optional.empty() : Optional.of(random.pick(visits));
@@ -94,7 +94,7 @@ public enum NodeStage {
         return switch (this) {
             case STARTING -> Duration.ofMillis(1);
             case JOINED, LEFT, REMOVED ->
-                RandomChoices.between(operation, operation.plus(STREAMING.multipliedBy(4)), random);
+                RandomChoices.between(operation, operation.plus(STREAMING_TIME.multipliedBy(4)), random);
             default -> FaultChoices.duration(Duration.ofMillis(20), operation, random);
         };
     }

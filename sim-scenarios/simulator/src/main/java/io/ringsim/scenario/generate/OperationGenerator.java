@@ -16,6 +16,7 @@ import static io.ringsim.operation.OperationKind.RESTART;
 import static io.ringsim.operation.OperationKind.SNAPSHOT;
 import static java.util.Objects.requireNonNull;
 
+import io.ringsim.data.TableId;
 import io.ringsim.operation.OperationKind;
 import io.ringsim.operation.RequestForm;
 import io.ringsim.operation.RequestForms;
@@ -78,7 +79,7 @@ public final class OperationGenerator {
     private static final int MAX_AIMED_MOVES = 2;
 
     /** The probability of an operator's shortcut: a join without a bootstrap, or a forced removal. */
-    private static final double SHORTCUT = 0.1;
+    private static final double SHORTCUT_PROBABILITY = 0.1;
 
     /** The operations on a dead node. */
     private static final List<OperationKind> EVICTIONS = List.of(REPLACE, REMOVE, ASSASSINATE);
@@ -91,17 +92,17 @@ public final class OperationGenerator {
     private static final String FACTOR = "replication_factor";
 
     /** The probability that a change starts while the previous one is running, or shortly after its end. */
-    private static final double OVERLAPPING = 0.7;
+    private static final double OVERLAP_PROBABILITY = 0.7;
 
     /** The time that seeds which start together need to found their ring. */
-    private static final Duration FOUNDING = Duration.ofSeconds(15);
+    private static final Duration FOUNDING_TIME = Duration.ofSeconds(15);
 
     private final Scenario scenario;
     private final RandomSteps settings;
     private final Randomness random;
 
     /** The time until a failed operation is retried, and the longest downtime of a restart. */
-    private final Duration retry;
+    private final Duration retryDelay;
 
     /** The members after all operations generated so far have completed. The first node of a host stands for all. */
     private final List<RingSpec.Node> members;
@@ -120,7 +121,7 @@ public final class OperationGenerator {
         this.scenario = scenario;
         this.settings = settings;
         this.random = random;
-        this.retry = Duration.ofSeconds(1 + settings.span().toSeconds() / 4);
+        this.retryDelay = Duration.ofSeconds(1 + settings.span().toSeconds() / 4);
         this.members = new ArrayList<>();
         var written = scenario.processes();
         for (var node : scenario.ring().nodes()) {
@@ -138,27 +139,43 @@ public final class OperationGenerator {
 
     /** Generates the operation steps. */
     List<Step> generate() {
-        var listed = settings.operations().stream().filter(KINDS::contains).toList();
-        var changes = new ArrayList<>(listed);
-        changes.removeAll(MAINTENANCE);
+        var kinds = settings.operations().stream().filter(KINDS::contains).toList();
+        var changeKinds = new ArrayList<>(kinds);
+        changeKinds.removeAll(MAINTENANCE);
+
         for (var at : changeTimes()) {
-            random.shuffle(changes);
-            int before = steps.size();
-            for (int i = 0; i < changes.size() && steps.size() == before; i++) {
-                generate(changes.get(i), at, Optional.empty()); // adds nothing if the ring does not allow the change
-            }
+            random.shuffle(changeKinds);
+            addFirstPossibleChange(changeKinds, at);
         }
-        for (int left = random.nextInt(MAX_AIMED_MOVES + 1); left > 0 && !hasHosts() && !listed.isEmpty(); left--) {
-            var kind = random.pick(changes.isEmpty() || random.nextBoolean() ? listed : changes);
-            NodeStage.pick(steps, scenario.model().tuning().operations(), random)
-                    .ifPresent(visit -> aim(kind, visit));
-        }
-        for (var kind : listed) {
+        addAimedOperations(kinds, changeKinds);
+        for (var kind : kinds) {
             if (MAINTENANCE.contains(kind) && random.withProbability(MAINTENANCE_SHARE)) {
                 addMaintenance(kind);
             }
         }
         return steps;
+    }
+
+    private void addFirstPossibleChange(List<OperationKind> changeKinds, Duration at) {
+        int stepCount = steps.size();
+        for (var kind : changeKinds) {
+            addChange(kind, at, Optional.empty());
+            if (steps.size() > stepCount) {
+                return;
+            }
+        }
+    }
+
+    private void addAimedOperations(List<OperationKind> kinds, List<OperationKind> changeKinds) {
+        int count = random.nextInt(MAX_AIMED_MOVES + 1);
+        if (hasHosts() || kinds.isEmpty()) {
+            return;
+        }
+        for (int i = 0; i < count; i++) {
+            var kind = random.pick(changeKinds.isEmpty() || random.nextBoolean() ? kinds : changeKinds);
+            NodeStage.pick(steps, scenario.model().tuning().operations(), random)
+                    .ifPresent(visit -> addAimedOperation(kind, visit));
+        }
     }
 
     /** A host repeats its join by itself, and checks its directory, so an operator can make fewer mistakes with it. */
@@ -167,7 +184,7 @@ public final class OperationGenerator {
     }
 
     /** Adds a move for a node that is likely to be in a certain state. */
-    private void aim(OperationKind kind, NodeStage.Visit visit) {
+    private void addAimedOperation(OperationKind kind, NodeStage.Visit visit) {
         var node = visit.node();
         var member = members.stream()
                 .filter(candidate -> candidate.node().equals(node))
@@ -176,9 +193,9 @@ public final class OperationGenerator {
             return; // The node's departure is planned, and must still be possible.
         }
         if (MAINTENANCE.contains(kind)) {
-            maintain(kind, visit.at(), node);
+            addMaintenanceOn(kind, visit.at(), node);
         } else if (member.isPresent()) {
-            generate(kind, visit.at(), member);
+            addChange(kind, visit.at(), member);
         } else if (kind == ALTER) {
             alter(visit.at(), node);
         } else if (kind == MOVE) {
@@ -202,8 +219,9 @@ public final class OperationGenerator {
         var times = new ArrayList<Duration>();
         for (int left = 1 + random.nextInt(MAX_TOPOLOGY_CHANGES); left > 0; left--) {
             var at = RandomChoices.between(settings.from(), settings.until(), random);
-            if (!times.isEmpty() && random.withProbability(OVERLAPPING)) {
-                var soon = times.get(times.size() - 1).plus(FaultChoices.duration(Duration.ofMillis(1), retry, random));
+            if (!times.isEmpty() && random.withProbability(OVERLAP_PROBABILITY)) {
+                var soon = times.get(times.size() - 1)
+                        .plus(FaultChoices.duration(Duration.ofMillis(1), retryDelay, random));
                 at = Collections.min(List.of(soon, settings.until()));
             }
             times.add(at);
@@ -216,12 +234,12 @@ public final class OperationGenerator {
     private void addMaintenance(OperationKind kind) {
         for (var node : scenario.ring().nodes()) {
             if (members.contains(node) && random.withProbability(MAINTAINED_SHARE)) {
-                maintain(kind, RandomChoices.between(settings.from(), settings.until(), random), node.node());
+                addMaintenanceOn(kind, RandomChoices.between(settings.from(), settings.until(), random), node.node());
             }
         }
     }
 
-    private void maintain(OperationKind kind, Duration at, NodeId node) {
+    private void addMaintenanceOn(OperationKind kind, Duration at, NodeId node) {
         boolean isHazard = kind == CLEANUP
                 && mayCleanUpGainedRanges()
                 && steps.stream()
@@ -229,7 +247,7 @@ public final class OperationGenerator {
         if (isHazard || (kind == REBUILD && !hasCopies())) {
             return;
         }
-        var downtime = RandomChoices.between(Duration.ZERO, retry, random);
+        var downtime = RandomChoices.between(Duration.ZERO, retryDelay, random);
         add(at, node, id -> switch (kind) {
             case RESTART -> new OperatorAction.DrainAndRestart(id, downtime);
             case REPAIR ->
@@ -242,32 +260,32 @@ public final class OperationGenerator {
     List<Step> generateSnapshots() {
         var table = scenario.workloads().stream().map(Workload::table).findFirst();
         for (var node : scenario.ring().nodes()) {
-            boolean isGone = scenario.timeline().stream()
-                    .anyMatch(step -> OperatorAction.matches(step, DECOMMISSION, node.node())
-                            || (step.action() instanceof Crash crash
-                                    && crash.nodes().contains(node.node())));
-            if (table.isEmpty() || isGone || !random.withProbability(MAINTAINED_SHARE)) {
-                continue;
-            }
-            var at = RandomChoices.between(settings.from(), settings.until(), random);
-            var name = "random-" + node.node();
-            steps.add(new Step(new Step.At(at), request(SNAPSHOT, node.node(), "tag", name), Optional.of(retry)));
-            if (random.nextBoolean()) {
-                // Loading a table that steps truncate would bring its rows back.
-                var load = request(
-                        LOAD_SNAPSHOT,
-                        node.node(),
-                        "tag",
-                        name,
-                        "keyspace",
-                        table.get().keyspace(),
-                        "table",
-                        table.get().table());
-                steps.add(new Step(
-                        new Step.At(RandomChoices.between(at, settings.until(), random)), load, Optional.of(retry)));
+            if (table.isPresent()
+                    && !leavesOrCrashes(scenario, node.node())
+                    && random.withProbability(MAINTAINED_SHARE)) {
+                addSnapshot(node.node(), table.get());
             }
         }
         return steps;
+    }
+
+    /** Returns whether a step of the timeline decommissions or crashes the node. */
+    static boolean leavesOrCrashes(Scenario scenario, NodeId node) {
+        return scenario.timeline().stream()
+                .anyMatch(step -> OperatorAction.matches(step, DECOMMISSION, node)
+                        || (step.action() instanceof Crash crash
+                                && crash.nodes().contains(node)));
+    }
+
+    private void addSnapshot(NodeId node, TableId table) {
+        var at = RandomChoices.between(settings.from(), settings.until(), random);
+        var tag = "random-" + node;
+        addRetriedStep(at, request(SNAPSHOT, node, "tag", tag));
+        if (random.nextBoolean()) {
+            // Only a workload's table is loaded: loading a table that steps truncate would bring its rows back.
+            var load = request(LOAD_SNAPSHOT, node, "tag", tag, "keyspace", table.keyspace(), "table", table.table());
+            addRetriedStep(RandomChoices.between(at, settings.until(), random), load);
+        }
     }
 
     /** Returns whether every row has a second replica, from which a node can restore it. */
@@ -300,7 +318,7 @@ public final class OperationGenerator {
             var action = isLocal
                     ? request(ALTER, node, "keyspace", keyspace.name(), FACTOR, factor, "dc", datacenter)
                     : request(ALTER, node, "keyspace", keyspace.name(), FACTOR, factor);
-            steps.add(new Step(new Step.At(at), action, Optional.of(retry)));
+            addRetriedStep(at, action);
         }
     }
 
@@ -323,24 +341,25 @@ public final class OperationGenerator {
                 RequestForms.named(kind.toString()).orElseThrow().request(arguments), values, Optional.empty());
     }
 
-    /** Adds a topology change of the given member, or of a random one. */
-    private void generate(OperationKind kind, Duration at, Optional<RingSpec.Node> subject) {
+    /** Adds a topology change of the given member, or of a random one. Adds nothing if the ring does not allow the change. */
+    private void addChange(OperationKind kind, Duration at, Optional<RingSpec.Node> subject) {
+        var candidates = subject.map(List::of).orElse(members);
         switch (kind) {
             case BOOTSTRAP -> bootstrap(at);
             case DECOMMISSION ->
-                pick(subject, true).ifPresent(node -> {
+                pickSpare(candidates).ifPresent(node -> {
                     members.remove(node);
                     add(at, node.node(), id -> request(kind, id));
                 });
             case MOVE ->
-                pick(subject, false)
+                pickAny(candidates)
                         .filter(node -> node.numTokens() == 1)
                         .ifPresent(node -> add(at, node.node(), id -> request(kind, id, "token", randomToken())));
-            case ALTER -> pick(subject, false).ifPresent(node -> alter(at, node.node()));
+            case ALTER -> pickAny(candidates).ifPresent(node -> alter(at, node.node()));
             case REPLACE ->
-                pick(subject, false).filter(node -> mayDie(node.node(), at)).ifPresent(dead -> replace(at, dead));
+                pickAny(candidates).filter(node -> mayDie(node.node(), at)).ifPresent(dead -> replace(at, dead));
             case REMOVE, ASSASSINATE ->
-                pick(subject, true).filter(node -> mayDie(node.node(), at)).ifPresent(dead -> {
+                pickSpare(candidates).filter(node -> mayDie(node.node(), at)).ifPresent(dead -> {
                     members.remove(dead);
                     evict(kind, kill(dead.node(), at), dead.node());
                 });
@@ -357,7 +376,8 @@ public final class OperationGenerator {
                 && scenario.model().plugins().usesCassandraAllocator(scenario.profile())
                 && steps.stream().anyMatch(step -> step.action() instanceof OperatorAction.Bootstrap);
         int count = node.numTokens();
-        boolean streams = hasHosts() || !settings.operations().contains(REPAIR) || !random.withProbability(SHORTCUT);
+        boolean streams =
+                hasHosts() || !settings.operations().contains(REPAIR) || !random.withProbability(SHORTCUT_PROBABILITY);
         add(
                 at,
                 node.node(),
@@ -414,7 +434,7 @@ public final class OperationGenerator {
 
     private void evict(OperationKind kind, Duration at, NodeId dead) {
         add(at, dead, id -> request(kind, id));
-        if (kind == REMOVE && !hasHosts() && random.withProbability(SHORTCUT)) {
+        if (kind == REMOVE && !hasHosts() && random.withProbability(SHORTCUT_PROBABILITY)) {
             add(at.plus(scenario.model().ringDelay()), dead, OperatorAction.ForceRemoval::new);
         }
     }
@@ -459,7 +479,7 @@ public final class OperationGenerator {
     /** A ring is never founded if a seed dies first. Faults can delay seeds that start one by one for any time. */
     private boolean mayBeFounding(Duration at) {
         return scenario.ring().hosting().isFounding()
-                && (at.compareTo(FOUNDING) < 0
+                && (at.compareTo(FOUNDING_TIME) < 0
                         || scenario.timeline().stream()
                                 .anyMatch(step -> step.action() instanceof Start
                                         && !step.start().equals(new Step.At(Duration.ZERO))));
@@ -467,8 +487,11 @@ public final class OperationGenerator {
 
     /** Adds an operation for each node in the process of the given one. */
     private void add(Duration at, NodeId first, Function<NodeId, OperatorAction> operation) {
-        processOf(first)
-                .forEach(node -> steps.add(new Step(new Step.At(at), operation.apply(node), Optional.of(retry))));
+        processOf(first).forEach(node -> addRetriedStep(at, operation.apply(node)));
+    }
+
+    private void addRetriedStep(Duration at, OperatorAction action) {
+        steps.add(new Step(new Step.At(at), action, Optional.of(retryDelay)));
     }
 
     private List<NodeId> processOf(NodeId first) {
@@ -490,17 +513,18 @@ public final class OperationGenerator {
         return names.get(0);
     }
 
-    /** Picks the subject, or else a random member. If it is to leave, enough nodes must remain for the replicas. */
-    private Optional<RingSpec.Node> pick(Optional<RingSpec.Node> subject, boolean leaves) {
-        var candidates = subject.map(List::of).orElse(members).stream()
-                .filter(node -> !leaves || isSpare(node))
-                .toList();
+    /** Picks a node without which enough nodes remain for the replicas. */
+    private Optional<RingSpec.Node> pickSpare(List<RingSpec.Node> candidates) {
+        return pickAny(candidates.stream().filter(this::isSpare).toList());
+    }
+
+    private Optional<RingSpec.Node> pickAny(List<RingSpec.Node> candidates) {
         return candidates.isEmpty() ? Optional.empty() : Optional.of(random.pick(candidates));
     }
 
     private boolean isSpare(RingSpec.Node node) {
         var datacenter = node.location().datacenter();
-        long near = membersIn(datacenter);
+        long localMemberCount = membersIn(datacenter);
         var rules = scenario.profile().operations().rules();
         boolean keepsSystemReplicas = !rules.checksReplicationFactor()
                 || rules.systemKeyspaces().stream()
@@ -510,10 +534,12 @@ public final class OperationGenerator {
         boolean keepsSeed = scenario.ring().nodes().stream()
                 .limit(RingDesign.SEEDS)
                 .anyMatch(seed -> !seed.equals(node) && members.contains(seed));
+        boolean keepsMajority = deadNodes.isEmpty() || survivorsWithout(node.node()) > deadNodes.size();
         return keepsSystemReplicas
                 && keepsSeed
-                && (deadNodes.isEmpty() || survivorsWithout(node.node()) > deadNodes.size())
-                && replications.stream().allMatch(replication -> near > replication.replicationFactor(datacenter));
+                && keepsMajority
+                && replications.stream()
+                        .allMatch(replication -> localMemberCount > replication.replicationFactor(datacenter));
     }
 
     /** Counts the other initial members that have neither left nor died. A node that is to join may not have joined in time. */

@@ -30,19 +30,18 @@ public final class ScenarioGenerator {
 
     /** Returns the concrete scenario for the seed. A scenario without random parts is returned unchanged. */
     public static Scenario of(Scenario written, long seed) {
-
         var scenario = ConfigurationGenerator.of(written, seed);
-        boolean seeksBugs = written.operations().isPresent()
-                || written.faults().isPresent()
-                || !written.drawn().isEmpty();
-        var generated = withRandomSteps(seeksBugs ? forBugs(scenario) : scenario, Randomness.of(seed));
-        return written.operations().isPresent() || written.faults().isPresent()
-                ? expectingDocumentedLoss(generated, written.operations().isPresent())
+        boolean hasRandomSteps =
+                written.operations().isPresent() || written.faults().isPresent();
+        boolean seeksBugs = hasRandomSteps || !written.drawn().isEmpty();
+        var generated = withRandomSteps(seeksBugs ? tunedForBugSearch(scenario) : scenario, Randomness.of(seed));
+        return hasRandomSteps
+                ? withDocumentedLoss(generated, written.operations().isPresent())
                 : generated;
     }
 
     /** Random steps can destroy every copy of a write, as two power losses before an fsync do. That is no bug. */
-    private static Scenario expectingDocumentedLoss(Scenario scenario, boolean mayLoseNodes) {
+    private static Scenario withDocumentedLoss(Scenario scenario, boolean mayLoseNodes) {
         boolean hasWrites = !scenario.workloads().isEmpty()
                 || !CqlStep.of(scenario.timeline()).isEmpty();
         if (!(hasWrites || mayLoseNodes) || scenario.expect().contains(new DocumentedLoss())) {
@@ -54,31 +53,33 @@ public final class ScenarioGenerator {
     }
 
     private static Scenario withRandomSteps(Scenario scenario, Randomness random) {
-        var generated = new ArrayList<Step>();
-        generated.addAll(founding(scenario, random.fork("founding")));
-        scenario.operations()
-                .ifPresent(settings -> generated.addAll(
-                        new OperationGenerator(with(scenario, generated), settings, random.fork("drawn operations"))
-                                .generate()));
-        scenario.operations()
-                .filter(settings -> settings.kinds().contains(StatementGenerator.KIND))
-                .ifPresent(settings ->
-                        generated.addAll(new StatementGenerator(with(scenario, generated), random.fork("statements"))
-                                .generate(settings)));
-        scenario.operations()
-                .filter(settings -> settings.operations().contains(OperationKind.SNAPSHOT))
-                .ifPresent(settings -> generated.addAll(
-                        new OperationGenerator(with(scenario, generated), settings, random.fork("snapshots"))
-                                .generateSnapshots()));
-        var operated = with(scenario, generated);
+        var generated = new ArrayList<>(foundingSteps(scenario, random.fork("founding")));
+        if (scenario.operations().isPresent()) {
+            // Each generator sees the steps of the earlier ones.
+            var settings = scenario.operations().get();
+            generated.addAll(
+                    new OperationGenerator(withSteps(scenario, generated), settings, random.fork("drawn operations"))
+                            .generate());
+            if (settings.kinds().contains(StatementGenerator.KIND)) {
+                generated.addAll(new StatementGenerator(withSteps(scenario, generated), random.fork("statements"))
+                        .generate(settings));
+            }
+            if (settings.operations().contains(OperationKind.SNAPSHOT)) {
+                generated.addAll(
+                        new OperationGenerator(withSteps(scenario, generated), settings, random.fork("snapshots"))
+                                .generateSnapshots());
+            }
+        }
+
+        var operated = withSteps(scenario, generated);
         var faults = scenario.faults()
                 .map(new FaultGenerator(operated, random.fork("drawn faults"))::generate)
                 .orElse(List.of());
-        return with(operated, faults).withRandomSteps(Optional.empty(), Optional.empty());
+        return withSteps(operated, faults).withRandomSteps(Optional.empty(), Optional.empty());
     }
 
     /** Starts the hosts that found the ring, unless a step does: at once, or in half of the runs with random faults, one by one. */
-    private static List<Step> founding(Scenario scenario, Randomness random) {
+    private static List<Step> foundingSteps(Scenario scenario, Randomness random) {
         var ring = scenario.ring();
         if (!ring.hosting().isFounding()) {
             return List.of();
@@ -86,15 +87,14 @@ public final class ScenarioGenerator {
         var seeds = scenario.processes()
                 .firstNodes(ring.nodes().stream().map(RingSpec.Node::node).toList());
         boolean isStaggered = scenario.faults().isPresent() && random.nextBoolean();
-        return seeds.stream()
-                .filter(seed -> !isStartedFirst(seed, scenario))
-                .map(seed -> new Step(
-                        new Step.At(
-                                isStaggered
-                                        ? RandomChoices.between(Duration.ZERO, STAGGER_MAX, random)
-                                        : Duration.ZERO),
-                        new Start(seed)))
-                .toList();
+        var steps = new ArrayList<Step>();
+        for (var seed : seeds) {
+            if (!isStartedFirst(seed, scenario)) {
+                var time = isStaggered ? RandomChoices.between(Duration.ZERO, STAGGER_MAX, random) : Duration.ZERO;
+                steps.add(new Step(new Step.At(time), new Start(seed)));
+            }
+        }
+        return steps;
     }
 
     /** Returns whether a step starts a seed before any step stops it. */
@@ -112,7 +112,7 @@ public final class ScenarioGenerator {
                 .isPresent();
     }
 
-    private static Scenario with(Scenario scenario, List<Step> generated) {
+    private static Scenario withSteps(Scenario scenario, List<Step> generated) {
         var steps = new ArrayList<>(scenario.timeline());
         generated.stream()
                 .sorted(Comparator.comparing(step -> step.start().earliest()))
@@ -121,7 +121,7 @@ public final class ScenarioGenerator {
     }
 
     /** Clients send every request, and the run is not extended for metrics that nothing judges. */
-    private static Scenario forBugs(Scenario scenario) {
+    private static Scenario tunedForBugSearch(Scenario scenario) {
         var limits = scenario.limits();
         boolean keepsLimit = !scenario.hasBackgroundTraffic()
                 || !limits.after().equals(Limits.DEFAULTS.after())

@@ -55,10 +55,14 @@ public record ScenarioRing(
             long seed,
             List<RingDesign.Member> members,
             SortedMap<NodeId, List<Token>> joiners,
-            boolean isBalanced) {}
+            boolean isBalanced) {
+        boolean isFor(Scenario otherScenario, long otherSeed) {
+            return seed == otherSeed && scenario.equals(otherScenario);
+        }
+    }
 
     /** The latest result of Cassandra's allocator, which can take seconds. A run and its lock file need the same one. */
-    private static final AtomicReference<Tokens> LATEST = new AtomicReference<>();
+    private static final AtomicReference<Tokens> LATEST_TOKENS = new AtomicReference<>();
 
     public static ScenarioRing of(Scenario written, long seed) {
         return of(written, seed, nodes -> {});
@@ -69,14 +73,7 @@ public record ScenarioRing(
         var scenario = ConfigurationGenerator.of(written, seed);
         var partitioner = scenario.ring().partitioner();
         var keyspaces = keyspaces(scenario);
-        var tokens = LATEST.get();
-        if (tokens == null
-                || tokens.seed() != seed
-                || !allocatesAtJoin(scenario)
-                || !tokens.scenario().equals(scenario)) {
-            tokens = allocate(scenario, seed, progress);
-            LATEST.set(tokens);
-        }
+        var tokens = cachedOrAllocatedTokens(scenario, seed, progress);
         var members = tokens.members();
         var empty = new RingDesign(partitioner, members, keyspaces, List.of());
         var design = new RingDesign(partitioner, members, keyspaces, tables(scenario, empty), rowTables(scenario));
@@ -86,6 +83,16 @@ public record ScenarioRing(
                 .filter(CustomStrategy.class::isInstance)
                 .forEach(custom -> custom.replicas(design.ring()));
         return new ScenarioRing(design, settings(scenario), new TreeMap<>(tokens.joiners()), tokens.isBalanced());
+    }
+
+    private static Tokens cachedOrAllocatedTokens(Scenario scenario, long seed, IntConsumer progress) {
+        var latest = LATEST_TOKENS.get();
+        if (latest != null && latest.isFor(scenario, seed) && allocatesAtJoin(scenario)) {
+            return latest;
+        }
+        var tokens = allocate(scenario, seed, progress);
+        LATEST_TOKENS.set(tokens);
+        return tokens;
     }
 
     private static Tokens allocate(Scenario scenario, long seed, IntConsumer progress) {
@@ -122,6 +129,7 @@ public record ScenarioRing(
         if (hosting.equals(Hosting.DEFAULTS)) {
             return HostLayout.DEFAULTS;
         }
+
         var numTokens = new HashMap<NodeId, Integer>();
         var replaced = new HashMap<NodeId, NodeId>();
         scenario.ring().nodes().forEach(node -> numTokens.put(node.node(), node.numTokens()));
@@ -132,6 +140,7 @@ public record ScenarioRing(
                 replaced.put(replace.node(), replace.dead());
             }
         }
+
         var plugins = scenario.model().plugins();
         int allocateFor = plugins.hasRandomTokens(scenario.profile())
                 ? 0
@@ -182,27 +191,28 @@ public record ScenarioRing(
 
     /** Returns the initial members whose explicit tokens are those of Cassandra's allocator for the seed, as in a lock file. */
     public static List<NodeId> lockedAllocations(Scenario scenario, long seed, IntConsumer progress) {
-        var matching = new ArrayList<NodeId>();
-        if (allocatesAtJoin(scenario)) {
-            var allocation = allocation(scenario, seed);
-            allocation.balanceIfLarge(demands(scenario, node -> !node.tokens().isEmpty()));
-            for (var datacenter : scenario.ring().datacenters()) {
-                for (var node : datacenter.nodes()) {
-                    if (node.tokens().isEmpty()
-                            || !allocation
-                                    .allocate(
-                                            node.node(),
-                                            node.location(),
-                                            node.tokens().size())
-                                    .equals(node.tokens())) {
-                        break;
-                    }
-                    matching.add(node.node());
-                    progress.accept(matching.size());
+        var lockedNodes = new ArrayList<NodeId>();
+        if (!allocatesAtJoin(scenario)) {
+            return lockedNodes;
+        }
+
+        var allocation = allocation(scenario, seed);
+        allocation.balanceIfLarge(demands(scenario, node -> !node.tokens().isEmpty()));
+        for (var datacenter : scenario.ring().datacenters()) {
+            for (var node : datacenter.nodes()) {
+                if (node.tokens().isEmpty()) {
+                    break;
                 }
+                var allocatedTokens = allocation.allocate(
+                        node.node(), node.location(), node.tokens().size());
+                if (!allocatedTokens.equals(node.tokens())) {
+                    break;
+                }
+                lockedNodes.add(node.node());
+                progress.accept(lockedNodes.size());
             }
         }
-        return matching;
+        return lockedNodes;
     }
 
     /**
@@ -319,16 +329,15 @@ public record ScenarioRing(
                         .withPartitioner(scenario.ring().partitioner().name())
                         .withInterval(model.gossipInterval())
                         .withThreshold(model.phiConvictThreshold()));
-        return hardware(
-                model.plugins()
-                        .failureDetector()
-                        .map(custom -> settings.with(settings.cluster().withDetector(custom))
-                                .with(settings.gossip().withDetector(custom)))
-                        .orElse(settings),
-                model);
+        var customDetector = model.plugins().failureDetector();
+        if (customDetector.isPresent()) {
+            settings = settings.with(settings.cluster().withDetector(customDetector.get()))
+                    .with(settings.gossip().withDetector(customDetector.get()));
+        }
+        return withHardware(settings, model);
     }
 
-    private static RingSettings hardware(RingSettings settings, Model model) {
+    private static RingSettings withHardware(RingSettings settings, Model model) {
         return settings.with(model.costs())
                 .with(storage(settings.storage(), model))
                 .with(network(settings.network(), model.network()));
@@ -343,7 +352,7 @@ public record ScenarioRing(
         var datacenters = new TreeSet<String>();
         scenario.ring().datacenters().forEach(datacenter -> datacenters.add(datacenter.name()));
         scenario.locations().values().forEach(location -> datacenters.add(location.datacenter()));
-        ring.override((node, location) -> hardware(settings, model.of(node, location)), node -> {
+        ring.override((node, location) -> withHardware(settings, model.of(node, location)), node -> {
             var nodeModel = model.of(node.id(), node.location());
             for (var to : datacenters) {
                 var links = nodeModel.links(node.location().datacenter(), to);
@@ -369,17 +378,18 @@ public record ScenarioRing(
      * therefore grows in proportion to it, as the silence that Cassandra's detector accepts does.
      */
     private static ClusterSettings cluster(ClusterSettings defaults, Model model) {
-        var usual = defaults.failureDetection();
-        double factor = model.phiConvictThreshold() / usual.threshold();
+        var defaultDetection = defaults.failureDetection();
+        double factor = model.phiConvictThreshold() / defaultDetection.threshold();
         return defaults.withGossipInterval(model.gossipInterval().dividedBy(2))
                 .with(new ClusterSettings.FailureDetection(
                         model.gossipInterval(),
-                        usual.monitored(),
+                        defaultDetection.monitored(),
                         model.phiConvictThreshold(),
-                        Duration.ofMillis(Math.round(usual.acceptablePause().toMillis() * factor)),
-                        usual.minDeviation(),
-                        usual.samples(),
-                        usual.custom()));
+                        Duration.ofMillis(
+                                Math.round(defaultDetection.acceptablePause().toMillis() * factor)),
+                        defaultDetection.minDeviation(),
+                        defaultDetection.samples(),
+                        defaultDetection.custom()));
     }
 
     /** Returns the storage settings with the disk of a model. */

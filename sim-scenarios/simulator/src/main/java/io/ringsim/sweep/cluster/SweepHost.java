@@ -13,21 +13,21 @@ import java.util.function.Consumer;
  * time. The results are the same as those of a sweep on one machine.
  */
 public final class SweepHost implements AutoCloseable {
-    private final AtomicLong results = new AtomicLong();
+    private final AtomicLong workerResultCount = new AtomicLong();
     private final ActorSystem<TrialProducer.Command> system;
 
     /**
      * Starts listening for workers.
      *
      * @param secret the secret that workers must know
-     * @param build the identifier of this RingSim build; workers with a different build reject trials
+     * @param buildId the identifier of this RingSim build; workers with a different build reject trials
      * @param log receives a message when a worker joins or leaves; may be called on any thread
      * @throws IOException if the address cannot be bound
      */
-    public SweepHost(InetSocketAddress address, SharedSecret secret, String build, Consumer<String> log)
+    public SweepHost(InetSocketAddress address, SharedSecret secret, String buildId, Consumer<String> log)
             throws IOException {
-        this.system =
-                SweepSystem.start(TrialProducer.create(build, log, results::incrementAndGet), address, address, secret);
+        this.system = SweepSystem.start(
+                TrialProducer.create(buildId, log, workerResultCount::incrementAndGet), address, address, secret);
     }
 
     /** Offers the trials of this queue to the workers, replacing any earlier queue. */
@@ -37,7 +37,7 @@ public final class SweepHost implements AutoCloseable {
 
     /** Returns the number of results that came from workers. */
     public long resultsOfWorkers() {
-        return results.get();
+        return workerResultCount.get();
     }
 
     @Override

@@ -36,13 +36,13 @@ final class SweepSystem {
     private SweepSystem() {}
 
     static Address address(InetSocketAddress host) {
-        return new Address("akka", NAME, name(host), host.getPort());
+        return new Address("akka", NAME, numericHost(host), host.getPort());
     }
 
     /** Returns the numeric IP address, because Akka treats two host names of one machine as different nodes. */
-    private static String name(InetSocketAddress host) {
-        String number = host.getAddress().getHostAddress();
-        return number.contains(":") ? "[" + number + "]" : number;
+    private static String numericHost(InetSocketAddress host) {
+        String ip = host.getAddress().getHostAddress();
+        return ip.contains(":") ? "[" + ip + "]" : ip;
     }
 
     /** Formats an address as {@code host:port}. */
@@ -60,7 +60,7 @@ final class SweepSystem {
             throws IOException {
         LoggerFactory.getILoggerFactory(); // SLF4J warns when a thread logs while another one initializes it
         var overrides = new TreeMap<String, Object>();
-        overrides.put("akka.remote.artery.canonical.hostname", name(self));
+        overrides.put("akka.remote.artery.canonical.hostname", numericHost(self));
         overrides.put("akka.remote.artery.canonical.port", self.getPort());
         overrides.put("akka.remote.artery.transport", "tls-tcp");
         overrides.put("akka.cluster.seed-nodes", List.of(address(sweep).toString()));

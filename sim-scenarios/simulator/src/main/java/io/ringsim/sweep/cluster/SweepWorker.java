@@ -44,10 +44,10 @@ public final class SweepWorker {
     private final String build;
     private final Consumer<String> log;
     private final ExecutorService threads = Executors.newCachedThreadPool();
-    private final AtomicLong trials = new AtomicLong();
+    private final AtomicLong trialCount = new AtomicLong();
 
     /** Completes when the worker must stop: with an error message, or empty for a normal stop. */
-    private final CompletableFuture<Optional<String>> end = new CompletableFuture<>();
+    private final CompletableFuture<Optional<String>> termination = new CompletableFuture<>();
 
     /**
      * Creates a worker without starting it.
@@ -74,25 +74,25 @@ public final class SweepWorker {
         var system = SweepSystem.start(guardian(SweepSystem.address(sweep), jobs), self, sweep, secret);
         system.getWhenTerminated().thenRun(this::stop);
         awaitSweep(sweep, secret);
-        var problem = end.join();
+        var problem = termination.join();
         SweepSystem.stop(system);
         threads.shutdown();
         if (problem.isPresent()) {
             throw new IOException(problem.get());
         }
-        return trials.get();
+        return trialCount.get();
     }
 
     /** Blocks until the sweep host listens or the worker stops. Stops the worker if the host has another secret. */
     private void awaitSweep(InetSocketAddress sweep, SharedSecret secret) {
         try {
-            while (!end.isDone() && !isListening(sweep, secret)) {
+            while (!termination.isDone() && !isListening(sweep, secret)) {
                 new CompletableFuture<Boolean>()
                         .completeOnTimeout(true, PROBE_INTERVAL_MILLIS, TimeUnit.MILLISECONDS)
                         .join();
             }
         } catch (IOException otherSecret) {
-            end.complete(Optional.of(String.valueOf(otherSecret.getMessage())));
+            termination.complete(Optional.of(String.valueOf(otherSecret.getMessage())));
         }
     }
 
@@ -121,7 +121,7 @@ public final class SweepWorker {
 
     /** Stops the worker and cancels its running trials. Thread-safe. */
     public void stop() {
-        end.complete(Optional.empty());
+        termination.complete(Optional.empty());
     }
 
     private Behavior<ClusterEvent.ClusterDomainEvent> guardian(Address sweep, int jobs) {
@@ -130,51 +130,58 @@ public final class SweepWorker {
                     .subscriptions()
                     .tell(Subscribe.create(context.getSelf(), ClusterEvent.ClusterDomainEvent.class));
             for (int job = 1; job <= jobs; job++) {
-                context.spawn(TrialConsumer.create(sweep, this::begin), "job-" + job);
+                context.spawn(TrialConsumer.create(sweep, this::startTrial), "job-" + job);
             }
-            return Behaviors.receive(ClusterEvent.ClusterDomainEvent.class)
-                    .onMessage(
-                            ClusterEvent.MemberUp.class,
-                            up -> up.member().address().equals(sweep),
-                            up -> {
-                                log.accept("joined the sweep at " + SweepSystem.text(sweep));
-                                return Behaviors.same();
-                            })
-                    .onMessage(
-                            ClusterEvent.UnreachableMember.class,
-                            lost -> lost.member().address().equals(sweep),
-                            lost -> Behaviors.stopped())
-                    .onAnyMessage(ofOtherWorkers -> Behaviors.same())
-                    .build();
+            return watching(sweep);
         });
     }
 
-    private CompletionStage<RunResult> begin(Assignment trial) {
+    /** Logs when the sweep host is up, and stops the actor system when the host becomes unreachable. */
+    private Behavior<ClusterEvent.ClusterDomainEvent> watching(Address sweep) {
+        return Behaviors.receive(ClusterEvent.ClusterDomainEvent.class)
+                .onMessage(
+                        ClusterEvent.MemberUp.class, up -> up.member().address().equals(sweep), up -> {
+                            log.accept("joined the sweep at " + SweepSystem.text(sweep));
+                            return Behaviors.same();
+                        })
+                .onMessage(
+                        ClusterEvent.UnreachableMember.class,
+                        unreachable -> unreachable.member().address().equals(sweep),
+                        unreachable -> Behaviors.stopped())
+                .onAnyMessage(otherEvent -> Behaviors.same())
+                .build();
+    }
+
+    private CompletionStage<RunResult> startTrial(Assignment trial) {
         if (!trial.build().equals(build)) {
-            end.complete(Optional.of(
+            termination.complete(Optional.of(
                     "the sweep runs build " + trial.build() + " of RingSim, but this worker runs build " + build
                             + "; copy the sweep host's ringsim.jar to this machine, and use the same --plugin jars"));
             return new CompletableFuture<>();
         }
         return CompletableFuture.supplyAsync(() -> run(trial), threads)
                 .whenComplete((result, failure) -> {
-                    if (failure != null && failure.getCause() instanceof OutOfMemoryError) {
-                        end.complete(
-                                Optional.of(
-                                        "seed " + trial.seed()
-                                                + " ran out of memory; allow a larger heap with RINGSIM_JAVA_OPTS=-Xmx..., or use fewer --jobs"));
-                    } else if (failure != null) {
-                        log.accept("seed " + trial.seed() + " could not be run here, so the sweep host will run it: "
-                                + failure.getMessage());
+                    if (failure != null) {
+                        onTrialFailed(trial, failure);
                     }
                 })
                 .thenCompose(this::unlessStopped);
     }
 
+    private void onTrialFailed(Assignment trial, Throwable failure) {
+        if (failure.getCause() instanceof OutOfMemoryError) {
+            termination.complete(Optional.of("seed " + trial.seed()
+                    + " ran out of memory; allow a larger heap with RINGSIM_JAVA_OPTS=-Xmx..., or use fewer --jobs"));
+        } else {
+            log.accept("seed " + trial.seed() + " could not be run here, so the sweep host will run it: "
+                    + failure.getMessage());
+        }
+    }
+
     private RunResult run(Assignment trial) {
         var scenario = ScenarioReader.read(
                 Source.of("the sweep's scenario", trial.scenario()), Path.of("."), List.of(), new Problems());
-        return runner.run(scenario, trial.seed(), RunListener.until(end::isDone));
+        return runner.run(scenario, trial.seed(), RunListener.until(termination::isDone));
     }
 
     /**
@@ -182,10 +189,10 @@ public final class SweepWorker {
      * another worker.
      */
     private CompletionStage<RunResult> unlessStopped(RunResult result) {
-        if (end.isDone()) {
+        if (termination.isDone()) {
             return new CompletableFuture<>();
         }
-        trials.incrementAndGet();
+        trialCount.incrementAndGet();
         return CompletableFuture.completedFuture(result);
     }
 }

@@ -27,14 +27,14 @@ final class TrialConsumer {
 
     private final ActorContext<Command> context;
     private final Address sweep;
-    private final Function<Assignment, CompletionStage<RunResult>> run;
+    private final Function<Assignment, CompletionStage<RunResult>> trialRunner;
 
-    static Behavior<Command> create(Address sweep, Function<Assignment, CompletionStage<RunResult>> run) {
+    static Behavior<Command> create(Address sweep, Function<Assignment, CompletionStage<RunResult>> trialRunner) {
         return Behaviors.setup(context -> {
             var deliveries = context.messageAdapter(ConsumerController.<Assignment>deliveryClass(), Delivered::new);
             context.spawn(ConsumerController.create(SweepSystem.WORKERS), "delivery")
                     .tell(new ConsumerController.Start<>(deliveries));
-            var consumer = new TrialConsumer(context, sweep, run);
+            var consumer = new TrialConsumer(context, sweep, trialRunner);
             return Behaviors.receive(Command.class)
                     .onMessage(Delivered.class, consumer::onDelivered)
                     .onMessage(Ran.class, consumer::onRan)
@@ -43,15 +43,17 @@ final class TrialConsumer {
     }
 
     private TrialConsumer(
-            ActorContext<Command> context, Address sweep, Function<Assignment, CompletionStage<RunResult>> run) {
+            ActorContext<Command> context,
+            Address sweep,
+            Function<Assignment, CompletionStage<RunResult>> trialRunner) {
         this.context = context;
         this.sweep = sweep;
-        this.run = run;
+        this.trialRunner = trialRunner;
     }
 
     private Behavior<Command> onDelivered(Delivered next) {
         context.pipeToSelf(
-                run.apply(next.delivery().message()),
+                trialRunner.apply(next.delivery().message()),
                 (result, failure) -> new Ran(next.delivery(), Optional.ofNullable(result)));
         return Behaviors.same();
     }

@@ -38,27 +38,32 @@ final class TrialProducer extends AbstractBehavior<TrialProducer.Command> {
 
     private final String build;
     private final Consumer<String> log;
-    private final Runnable counted;
+    private final Runnable onResultAccepted;
     private final Cluster cluster;
     private @Nullable TrialQueue queue;
-    private int queues;
+
+    /** The sequence number of the current queue. Results for an earlier queue are dropped. */
+    private int queueNumber;
+
+    /** The recipient of the next trial, or null if no worker is waiting. */
     private @Nullable ActorRef<Assignment> demand;
 
     /**
      * Creates the behavior, initially without trials.
      *
      * @param log receives a message when a worker joins or is lost
-     * @param counted is run for each worker result that the sweep accepts
+     * @param onResultAccepted is run for each worker result that the sweep accepts
      */
-    static Behavior<Command> create(String build, Consumer<String> log, Runnable counted) {
-        return Behaviors.setup(context -> new TrialProducer(context, build, log, counted));
+    static Behavior<Command> create(String build, Consumer<String> log, Runnable onResultAccepted) {
+        return Behaviors.setup(context -> new TrialProducer(context, build, log, onResultAccepted));
     }
 
-    private TrialProducer(ActorContext<Command> context, String build, Consumer<String> log, Runnable counted) {
+    private TrialProducer(
+            ActorContext<Command> context, String build, Consumer<String> log, Runnable onResultAccepted) {
         super(context);
         this.build = build;
         this.log = log;
-        this.counted = counted;
+        this.onResultAccepted = onResultAccepted;
         this.cluster = Cluster.get(context.getSystem());
         cluster.subscriptions()
                 .tell(Subscribe.create(
@@ -94,7 +99,7 @@ final class TrialProducer extends AbstractBehavior<TrialProducer.Command> {
 
     private Behavior<Command> onShare(Share share) {
         queue = share.queue();
-        queues++;
+        queueNumber++;
         return assign();
     }
 
@@ -117,15 +122,19 @@ final class TrialProducer extends AbstractBehavior<TrialProducer.Command> {
             log.accept(trial.scenario().name() + " is too large to send to workers; running it on this machine only");
             queue = null;
         } else {
-            demand.tell(new Assignment(queues, number.getAsLong(), text, trial.seed(), build));
+            demand.tell(new Assignment(queueNumber, number.getAsLong(), text, trial.seed(), build));
             demand = null;
         }
         return this;
     }
 
     private Behavior<Command> onFinished(Finished finished) {
-        if (queue != null && finished.queue() == queues && queue.add(finished.number(), finished.result())) {
-            counted.run();
+        if (queue == null || finished.queue() != queueNumber) {
+            return this;
+        }
+        boolean isAccepted = queue.add(finished.number(), finished.result());
+        if (isAccepted) {
+            onResultAccepted.run();
         }
         return this;
     }

@@ -1,0 +1,183 @@
+package io.ringsim.file;
+
+import io.ringsim.ring.Location;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Token;
+import io.ringsim.scenario.OperatorAction;
+import io.ringsim.scenario.Processes;
+import io.ringsim.scenario.RingSpec;
+import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.yaml.Keys;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Reads the steps {@code bootstrap} and {@code replace}, and declares their nodes in the symbol table. */
+final class JoinReader {
+    private final ScenarioSymbols symbols;
+    private final RingReader ringReader;
+
+    /** The number of nodes in each rack, including the joining nodes that have been read. */
+    private final Map<Location, Integer> rackSizes = new LinkedHashMap<>();
+
+    JoinReader(ScenarioSymbols symbols, RingReader ringReader) {
+        this.symbols = symbols;
+        this.ringReader = ringReader;
+        symbols.ring().nodes().forEach(node -> rackSizes.merge(node.location(), 1, Integer::sum));
+    }
+
+    Optional<OperatorAction.Bootstrap> readBootstrap(Keys step) {
+        boolean streams = step.bool("auto_bootstrap").orElse(true);
+        if (!step.require("node", "use node: n7, or count: 3")) {
+            return Optional.empty();
+        }
+        Optional<NodeId> node = step.read("node", NodeId::new);
+        Optional<Location> location = placeNode(step, node, Optional.empty());
+        if (node.isEmpty() || !declareNewNode(step, node.get())) {
+            return Optional.empty();
+        }
+
+        location.ifPresent(place -> symbols.locate(node.get(), place));
+        List<Token> tokens = ringReader.tokens(step, node.get(), symbols.ring().partitioner());
+        int count = tokens.isEmpty()
+                ? ringReader.numTokens(step, location.map(this::defaultTokens).orElse(1))
+                : ringReader.checkTokenCount(step, tokens.size());
+        return location.map(place -> new OperatorAction.Bootstrap(node.get(), place, count, tokens, streams));
+    }
+
+    /** Declares a joining node. Reports an error and returns false if its name is in use. */
+    private boolean declareNewNode(Keys step, NodeId node) {
+        if (symbols.isGroup(node.value())) {
+            step.error(
+                    "node", node + " is a group of nodes", "give the joining node an unused name, and use dc and rack");
+            return false;
+        }
+        if (symbols.isMember(node)) {
+            step.error("node", node + " is already a member of the ring", "give the joining node an unused name");
+            return false;
+        }
+        return symbols.addNode(node, step.placeOfValue("node"));
+    }
+
+    /** Reads a replace step. If {@code node} is omitted, the replacement takes the name of the dead node. */
+    Optional<OperatorAction.Replace> readReplace(Keys step) {
+        if (!step.require("dead", "use dead: n3")) {
+            return Optional.empty();
+        }
+        Optional<NodeId> dead = step.value("dead").flatMap(value -> symbols.node(value, "dead"));
+        boolean hasName = step.value("node").isPresent();
+        Optional<NodeId> node = hasName ? step.read("node", NodeId::new) : dead;
+        if (dead.isEmpty() || node.isEmpty()) {
+            return Optional.empty();
+        }
+
+        var oldLocation = Optional.ofNullable(symbols.locations().get(dead.get()));
+        var place = step.has("dc") || step.has("rack") ? placeNode(step, node, oldLocation) : oldLocation;
+        if (place.isEmpty()) {
+            return Optional.empty();
+        }
+        if (node.equals(dead) && !place.equals(oldLocation)) {
+            step.error("dead", "a node that replaces itself keeps its location", "name a new node with node:");
+            return Optional.empty();
+        }
+        if (!node.equals(dead) && !symbols.addNode(node.get(), step.placeOfValue("node"))) {
+            return Optional.empty();
+        }
+        symbols.locate(node.get(), place.get());
+        return Optional.of(new OperatorAction.Replace(node.get(), dead.get(), place.get()));
+    }
+
+    private int defaultTokens(Location location) {
+        return symbols.ring().datacenters().stream()
+                .filter(datacenter -> datacenter.name().equals(location.datacenter()))
+                .findFirst()
+                .orElseThrow()
+                .numTokens();
+    }
+
+    /**
+     * Assigns a joining node to a datacenter and rack. The datacenter may be omitted if only one has nodes, and the
+     * rack defaults to that of the node's host, or for a new host to the rack with the fewest nodes.
+     *
+     * @param replaced the location of the node that it replaces, which gives the defaults
+     */
+    private Optional<Location> placeNode(Keys step, Optional<NodeId> node, Optional<Location> replaced) {
+        Optional<String> dc = step.text("dc").or(() -> replaced.map(Location::datacenter));
+        Optional<String> rack = step.text("rack");
+        var datacenter = findDatacenter(step, dc).orElse(null);
+        if (datacenter == null) {
+            return Optional.empty();
+        }
+        List<String> racks = datacenter.racks();
+        if (rack.isPresent() && !racks.contains(rack.get())) {
+            step.error(
+                    "rack",
+                    "unknown rack " + rack.get() + " in " + datacenter.name(),
+                    RingReader.remedyForRack(rack.get(), racks));
+            return Optional.empty();
+        }
+
+        String chosenRack = rack.or(() -> replaced.map(Location::rack).filter(racks::contains))
+                .or(() -> node.flatMap(id -> rackOfHost(id, datacenter.name())))
+                .orElseGet(() -> emptiestRack(datacenter.name(), racks));
+        var location = new Location(datacenter.name(), chosenRack);
+        rackSizes.merge(location, 1, Integer::sum);
+        return Optional.of(location);
+    }
+
+    /** Returns the named datacenter, or else the only one with nodes. Reports an unknown or missing name. */
+    private Optional<RingSpec.Datacenter> findDatacenter(Keys step, Optional<String> dc) {
+        List<RingSpec.Datacenter> datacenters = symbols.ring().datacenters().stream()
+                .filter(datacenter -> dc.isPresent() || !datacenter.nodes().isEmpty())
+                .toList();
+        if (datacenters.isEmpty()) {
+            return Optional.empty();
+        }
+        if (dc.isEmpty() && datacenters.size() > 1) {
+            step.require(
+                    "dc", "the ring has several datacenters, so use dc: " + String.join(" or ", symbols.datacenters()));
+            return Optional.empty();
+        }
+        Optional<RingSpec.Datacenter> datacenter = datacenters.stream()
+                .filter(candidate -> dc.isEmpty() || candidate.name().equals(dc.get()))
+                .findFirst();
+        if (datacenter.isEmpty()) {
+            step.error(
+                    "dc",
+                    "unknown datacenter " + dc.orElseThrow(),
+                    symbols.ring().remedyForDatacenter(dc.orElseThrow()));
+        }
+        return datacenter;
+    }
+
+    /** Returns the rack of a node declared earlier in the datacenter whose name belongs to the same host. */
+    private Optional<String> rackOfHost(NodeId node, String datacenter) {
+        int nodesPerHost = symbols.ring().hosting().nodesPerHost();
+        if (nodesPerHost == 1) {
+            return Optional.empty();
+        }
+        var host = Processes.firstOnHost(node, nodesPerHost);
+        for (var other : symbols.locations().entrySet()) {
+            if (other.getValue().datacenter().equals(datacenter)
+                    && Processes.firstOnHost(other.getKey(), nodesPerHost).equals(host)) {
+                return Optional.of(other.getValue().rack());
+            }
+        }
+        return Optional.empty();
+    }
+
+    private String emptiestRack(String datacenter, List<String> racks) {
+        String best = racks.get(0);
+        for (String rack : racks) {
+            if (rackSize(datacenter, rack) < rackSize(datacenter, best)) {
+                best = rack;
+            }
+        }
+        return best;
+    }
+
+    private int rackSize(String datacenter, String rack) {
+        return rackSizes.getOrDefault(new Location(datacenter, rack), 0);
+    }
+}

@@ -1,0 +1,112 @@
+package io.ringsim.plan;
+
+import static io.ringsim.verdict.WarningKind.IDLE_PLUGIN;
+import static io.ringsim.verdict.WarningKind.MISSING_DATA;
+import static io.ringsim.verdict.WarningKind.NO_SPACE;
+import static io.ringsim.verdict.WarningKind.OPERATION;
+import static io.ringsim.verdict.WarningKind.UNCERTAIN_INPUT;
+
+import io.ringsim.history.Risks;
+import io.ringsim.ring.NodeId;
+import io.ringsim.verdict.Warning;
+import io.ringsim.verdict.WarningKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Derives the warnings of a {@link Forecast} from its simulations. */
+final class ForecastWarnings {
+    private ForecastWarnings() {}
+
+    /** Returns the warnings, not yet ranked. */
+    static List<Warning> of(
+            Rehearsal likely, List<Rehearsal> variations, Optional<Forecast.Samples> samples, LoadedRing ring) {
+        var operations = likely.steps().stream().map(Plan::facts).toList();
+        var warnings = new ArrayList<>(Risks.of(
+                operations, likely.steps().get(0).before(), likely.last().after()));
+        warnings.addAll(retryWarnings(likely));
+        warnings.addAll(Risks.separate(UNCERTAIN_INPUT, "plan", uncertainties(likely, variations, samples, ring)));
+        // The run's risks also cover the steps that only prepare the change.
+        likely.result().warnings().stream()
+                .filter(warning ->
+                        warning.kind().origin() != WarningKind.Origin.CHANGE && warning.kind() != IDLE_PLUGIN)
+                .forEach(warnings::add);
+        if (!likely.works()) {
+            return warnings;
+        }
+
+        warnings.addAll(repairWarnings(likely));
+        if (likely.change().kind() != Change.Kind.SEQUENCE) {
+            warnings.addAll(cleanupWarnings(likely.cleanup()));
+        }
+        return warnings;
+    }
+
+    private static List<Warning> retryWarnings(Rehearsal run) {
+        var warnings = new ArrayList<Warning>();
+        for (var step : run.steps()) {
+            if (step.attempts() > 1) {
+                var message = step.label() + " needs " + step.attempts()
+                        + " attempts; its time and bytes include all of them";
+                warnings.add(Warning.of(OPERATION, message, "", step.node()).withSubject(step.label()));
+            }
+        }
+        return warnings;
+    }
+
+    /** Warns of nodes that need a repair after the change, and of a lack of disk space for that repair. */
+    private static List<Warning> repairWarnings(Rehearsal run) {
+        var warnings = new ArrayList<Warning>();
+        if (!run.withoutData().isEmpty()) {
+            var message = "reads can miss data until rebuild or repair has run on " + Forecast.names(run.withoutData());
+            warnings.add(new Warning(
+                    MISSING_DATA, "afterwards", run.withoutData(), 0, message, "run no cleanup before that"));
+        }
+        run.shortage()
+                .map(space ->
+                        Warning.of(NO_SPACE, space.describe(), "", space.node()).withSubject("repair"))
+                .ifPresent(warnings::add);
+        return warnings;
+    }
+
+    private static List<Warning> cleanupWarnings(List<Plan> cleanups) {
+        var warnings = new ArrayList<Warning>();
+        for (var plan : cleanups) {
+            plan.shortage()
+                    .ifPresent(reason -> warnings.add(Warning.of(NO_SPACE, "cleanup: " + reason, "", plan.node())));
+        }
+        for (var plan : cleanups) {
+            if (!plan.verdict().works()) {
+                var message = plan.label() + ": " + plan.reason();
+                warnings.add(Warning.of(OPERATION, message, "", plan.node()).withSubject(plan.label()));
+            }
+        }
+        return warnings;
+    }
+
+    private static List<String> uncertainties(
+            Rehearsal likely, List<Rehearsal> variations, Optional<Forecast.Samples> samples, LoadedRing ring) {
+        var messages = new ArrayList<String>();
+        for (NodeId joiningNode : ring.view().joining().keySet()) {
+            if (ring.isDown(joiningNode)) {
+                messages.add(joiningNode
+                        + " is joining but down; the plan assumes that it is started again, and joins first");
+            }
+        }
+        for (int i = 0; i < variations.size(); i++) {
+            var variation = variations.get(i);
+            if (variation.works() != likely.works()) {
+                var cost = "with " + (i == 0 ? "the lowest" : "the highest") + " cost of streaming";
+                messages.add(
+                        variation.works()
+                                ? "the change works " + cost
+                                : "the outcome depends on the timing: " + cost + ", "
+                                        + variation.failures().get(0));
+            }
+        }
+        samples.filter(spread -> spread.failing() > 0 && spread.failing() < spread.count())
+                .ifPresent(spread -> messages.add("the outcome depends on the tokens: " + spread.failing() + " of "
+                        + spread.count() + " samples fail"));
+        return messages;
+    }
+}

@@ -1,0 +1,242 @@
+package io.ringsim.process;
+
+import io.ringsim.coordinator.StorageMessage;
+import io.ringsim.hardware.NodeDisks;
+import io.ringsim.hardware.NodeResource;
+import io.ringsim.network.simulated.SimulatedNetwork.MessageRate;
+import io.ringsim.resource.Arrivals;
+import io.ringsim.resource.ResourceQueue;
+import io.ringsim.resource.SharedArrivals;
+import io.ringsim.setup.RingDesign;
+import io.ringsim.setup.ServiceCosts;
+import io.ringsim.storage.disk.DiskQueue;
+import io.ringsim.storage.engine.SyncMode;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The work per second that {@link BackgroundTraffic} causes on one node. Each update adds up the work of all tables in a new
+ * instance, and then converts the sum into the background load of the node's disk, CPU and network interface.
+ */
+final class NodeWork {
+    private static final long SECOND = 1_000_000_000;
+    private static final long MEBIBYTE = 1 << 20;
+
+    private final RunningRing ring;
+    private final RunningNode node;
+    private final List<Arrivals> diskArrivals = new ArrayList<>();
+    private final List<CompactionBacklog> backlogs = new ArrayList<>();
+    private final List<MessageRate> sentMessages = new ArrayList<>();
+    private final List<MessageRate> receivedMessages = new ArrayList<>();
+
+    /** The part of the requests that other replicas get at the same times. */
+    private double sharedRequests;
+
+    private double writes;
+    private double bytesRead;
+    private double bytesWritten;
+
+    /** The reads, including speculative retries. */
+    private double reads;
+
+    /** The reads that the node would get as speculative retries, if every read were retried. */
+    private double spareReads;
+
+    private double diskReadNanos;
+    private double visitedSSTables;
+
+    NodeWork(RunningRing ring, RunningNode node) {
+        this.ring = ring;
+        this.node = node;
+    }
+
+    /** Returns the size of a row of the table in a message, a hint or the commit log. */
+    static int entryBytes(RingDesign.Table table) {
+        return table.traffic().rowBytes() + BackgroundTraffic.HEADER_BYTES;
+    }
+
+    /** Returns the time for which a read of some bytes occupies a node's disk. */
+    static long readNanos(RunningNode node, int bytes) {
+        return node.settings().costs().readNanos(bytes, node.settings().storage());
+    }
+
+    /**
+     * Adds the reads of a table.
+     *
+     * @param retryShare the share of its spare reads that the node receives as speculative retries
+     */
+    void addReads(RingDesign.Table table, TrafficShares.Share share, double retryShare, double sstablesPerRead) {
+        double tableReads = share.reads + share.spareReads * retryShare;
+        long nanosPerSSTable = readNanos(node, table.traffic().rowBytes());
+
+        reads += tableReads;
+        spareReads += share.spareReads;
+        visitedSSTables += tableReads * sstablesPerRead;
+        diskReadNanos += tableReads * sstablesPerRead * nanosPerSSTable;
+        diskArrivals.add(Arrivals.of(tableReads, (long) (nanosPerSSTable * sstablesPerRead)));
+    }
+
+    /** Adds the writes to a table, and adds the bytes that they flush in the given seconds to its compaction backlog. */
+    void addWrites(RingDesign.Table table, double perSecond, CompactionBacklog backlog, long seconds) {
+        double flushedBytes =
+                table.shape().compressed(perSecond * table.traffic().rowBytes());
+        double commitLogBytes = perSecond * entryBytes(table);
+        writes += perSecond;
+        bytesWritten += commitLogBytes + flushedBytes;
+
+        var disk = node.sizedDisk();
+        backlog.addFlushed(
+                seconds * flushedBytes, disk.store().table(table.id()).bytes(), disk.compactedWrites(table.id()));
+        backlogs.add(backlog);
+    }
+
+    void addSharedRequests(double perSecond) {
+        sharedRequests += perSecond;
+    }
+
+    /** Adds the disk and network I/O of a coordinator whose hints grew (or, if negative, shrank) in the given seconds. */
+    void addHintGrowth(RingDesign.Table table, double hints, long seconds) {
+        bytesWritten += Math.max(0, hints) / seconds * entryBytes(table);
+        bytesRead += Math.max(0, -hints) / seconds * entryBytes(table);
+        addSentRows(table, -hints / seconds);
+    }
+
+    /** Adds outgoing rows, each with an incoming read request or acknowledgement. */
+    void addSentRows(RingDesign.Table table, double perSecond) {
+        if (perSecond > 0) {
+            sentMessages.add(new MessageRate(perSecond, entryBytes(table)));
+            receivedMessages.add(new MessageRate(perSecond, BackgroundTraffic.HEADER_BYTES));
+        }
+    }
+
+    /** Adds incoming rows, each with an outgoing read request or acknowledgement. */
+    void addReceivedRows(RingDesign.Table table, double perSecond) {
+        if (perSecond > 0) {
+            receivedMessages.add(new MessageRate(perSecond, entryBytes(table)));
+            sentMessages.add(new MessageRate(perSecond, BackgroundTraffic.HEADER_BYTES));
+        }
+    }
+
+    boolean isReadReplica() {
+        return reads + spareReads > 0;
+    }
+
+    /** Returns the node's reads and its busier resource, both without the speculative retries that it now receives. */
+    SpeculativeLoad.Replica asReplica(double retryShare) {
+        var cpu = node.delay(NodeResource.CPU);
+        var disk = node.delay(NodeResource.DISK);
+        var cpuRead = node.cpu().arrivals(0, ServiceCosts.readCpuFactor(sstablesPerRead()));
+        double cpuNanos = cpuRead.meanNanos() * cpu.slowdown();
+        double diskNanos = reads > 0 ? disk.slowdown() * diskReadNanos / reads : 0;
+        double roundTripNanos = 2.0
+                * ring.settings().network().sameDatacenter().latency().median().toNanos();
+
+        double retries = spareReads * retryShare;
+        double cpuCost = cpuNanos / node.settings().costs().cores();
+        double cpuUtilization = cpu.utilization() - retries * cpuCost / SECOND;
+        double diskUtilization = disk.utilization() - retries * diskNanos / SECOND;
+        double bottleneckCost = cpuUtilization > diskUtilization ? cpuCost : diskNanos;
+        return new SpeculativeLoad.Replica(
+                node.id(),
+                reads - retries,
+                roundTripNanos + cpuNanos + diskNanos,
+                bottleneckCost,
+                Math.max(cpuUtilization, diskUtilization),
+                spareReads * bottleneckCost / SECOND);
+    }
+
+    /** Returns the mean over the background reads or, if there are none, the highest value of any table. */
+    private double sstablesPerRead() {
+        if (reads > 0) {
+            return visitedSSTables / reads;
+        }
+        return backlogs.stream()
+                .mapToDouble(CompactionBacklog::sstablesPerRead)
+                .max()
+                .orElse(1);
+    }
+
+    /** Returns the bytes per second that the disk, the CPU and the throttle leave for compaction. */
+    double compactionLimit(long now) {
+        double diskLimit = node.sizedDisk().queue().resource().availableToBackground(now)
+                / (diskSecondsPerByteRead() + diskSecondsPerByteWritten());
+        double cpuLimit = node.cpu().queue().availableToBackground(now) / cpuSecondsPerByteCompacted();
+        double throttle =
+                orUnlimited(node.tuningAt(ring.now()).engine().compaction().throughput());
+        double throttleShare = node.sizedDisk().isRewriting() ? throttle / 2 : throttle;
+        return Math.min(Math.min(diskLimit, cpuLimit), throttleShare);
+    }
+
+    /** Compacts up to {@code limit} bytes, and returns the bytes compacted. */
+    double compact(double limit) {
+        double pendingBytes =
+                backlogs.stream().mapToDouble(CompactionBacklog::flushedBytes).sum();
+        backlogs.forEach(backlog -> backlog.compact(pendingBytes <= limit ? 1 : limit / pendingBytes));
+        return Math.min(limit, pendingBytes);
+    }
+
+    /** Sets the background load of the disk, with a compaction of the given bytes per second. */
+    void loadDisk(long now, double compactionRate) {
+        double perByteRead = diskSecondsPerByteRead();
+        double perByteWritten = diskSecondsPerByteWritten();
+        double sequentialSeconds = bytesRead * perByteRead
+                + bytesWritten * perByteWritten
+                + writes * NodeDisks.NANOS_PER_OPERATION / SECOND;
+
+        // Unlike compaction, the commit log and flushes cannot be postponed, so they queue like requests.
+        long sliceNanos = DiskQueue.nanosFor(
+                ResourceQueue.SLICE_BYTES, node.settings().storage().readBytesPerSecond());
+        if (sequentialSeconds > 0 && sliceNanos > 0) {
+            diskArrivals.add(Arrivals.of(sequentialSeconds * SECOND / sliceNanos, sliceNanos));
+        }
+        node.sizedDisk()
+                .queue()
+                .resource()
+                .setBackground(now, diskArrivals, compactionRate * (perByteRead + perByteWritten));
+    }
+
+    /**
+     * Sets the background load of the CPU, with a compaction of the given bytes per second.
+     *
+     * @param arrivalSeed the seed of the sequence of arrivals that all nodes share
+     * @param commonRate the arrivals per second of that sequence
+     */
+    void loadCpu(long now, double compactionRate, long arrivalSeed, double commonRate) {
+        double requests = reads + writes;
+        double sstables = sstablesPerRead();
+        double costFactor = requests == 0 ? 1 : (reads * ServiceCosts.readCpuFactor(sstables) + writes) / requests;
+
+        var cpu = node.cpu();
+        cpu.queue()
+                .setBackground(
+                        now,
+                        List.of(cpu.arrivals(requests - sharedRequests, costFactor)),
+                        new SharedArrivals(arrivalSeed, commonRate, cpu.arrivals(sharedRequests, costFactor)),
+                        compactionRate * cpuSecondsPerByteCompacted());
+        node.setSSTablesPerRead(sstables);
+        if (ring.settings().engine().sync() instanceof SyncMode.Batch) {
+            cpu.awaitSyncsOf(writes, node.settings().storage().syncTime());
+        }
+    }
+
+    /** Sets the background load of the network interface. */
+    void loadNetwork() {
+        ring.network().setBackground(node.id(), StorageMessage.CHANNEL, sentMessages, receivedMessages);
+    }
+
+    private double diskSecondsPerByteRead() {
+        return 1 / orUnlimited(node.settings().storage().readBytesPerSecond());
+    }
+
+    private double diskSecondsPerByteWritten() {
+        return 1 / orUnlimited(node.settings().storage().writeBytesPerSecond());
+    }
+
+    private double cpuSecondsPerByteCompacted() {
+        return (double) node.settings().costs().rewriteNanos(MEBIBYTE) / MEBIBYTE / SECOND;
+    }
+
+    private static double orUnlimited(long bytesPerSecond) {
+        return (double) NodeDisks.orUnlimited(bytesPerSecond);
+    }
+}
